@@ -32,7 +32,7 @@
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-annotations</artifactId>
         </dependency>
-        <!-- The jar has relocated copies, so users do not get these two dependencies. -->
+        <!-- The jar has relocated copies, so users do not get these five dependencies. -->
         <dependency>
             <groupId>com.github.jsqlparser</groupId>
             <artifactId>jsqlparser</artifactId>
@@ -41,6 +41,21 @@
         <dependency>
             <groupId>org.ow2.asm</groupId>
             <artifactId>asm-analysis</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-core</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>com.fasterxml.woodstox</groupId>
+            <artifactId>woodstox-core</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.snakeyaml</groupId>
+            <artifactId>snakeyaml-engine</artifactId>
             <optional>true</optional>
         </dependency>
         <dependency>
@@ -132,7 +147,7 @@
                         <configuration>
                             <rules>
                                 <bannedDependencies>
-                                    <message>This goes on users' processor paths, so it may depend only on the annotations, and on JSqlParser and ASM, which are relocated.</message>
+                                    <message>This goes on users' processor paths, so it may depend only on the annotations, and on libraries that are relocated.</message>
                                     <excludes>
                                         <exclude>*:*:*:*:compile</exclude>
                                         <exclude>*:*:*:*:runtime</exclude>
@@ -140,6 +155,10 @@
                                     <includes>
                                         <include>dev.fencing:fencing-annotations:*:*:compile</include>
                                         <include>org.ow2.asm:*:*:*:compile</include>
+                                        <include>com.fasterxml.jackson.core:jackson-core:*:*:compile</include>
+                                        <include>com.fasterxml.woodstox:woodstox-core:*:*:compile</include>
+                                        <include>org.codehaus.woodstox:stax2-api:*:*:compile</include>
+                                        <include>org.snakeyaml:snakeyaml-engine:*:*:compile</include>
                                         <include>com.github.jsqlparser:jsqlparser:*:*:compile</include>
                                     </includes>
                                 </bannedDependencies>
@@ -171,6 +190,10 @@
                         <includes>
                             <include>com.github.jsqlparser:jsqlparser</include>
                             <include>org.ow2.asm:*</include>
+                            <include>com.fasterxml.jackson.core:jackson-core</include>
+                            <include>com.fasterxml.woodstox:woodstox-core</include>
+                            <include>org.codehaus.woodstox:stax2-api</include>
+                            <include>org.snakeyaml:snakeyaml-engine</include>
                         </includes>
                     </artifactSet>
                     <filters>
@@ -186,6 +209,35 @@
                                 <include>org/**</include>
                             </includes>
                         </filter>
+                        <filter>
+                            <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+                            <includes>
+                                <include>com/**</include>
+                            </includes>
+                        </filter>
+                        <filter>
+                            <artifact>com.fasterxml.woodstox:woodstox-core</artifact>
+                            <includes>
+                                <include>com/**</include>
+                            </includes>
+                            <!-- Its schema validators are unused. -->
+                            <excludes>
+                                <exclude>com/ctc/wstx/shaded/**</exclude>
+                                <exclude>com/ctc/wstx/msv/**</exclude>
+                            </excludes>
+                        </filter>
+                        <filter>
+                            <artifact>org.codehaus.woodstox:stax2-api</artifact>
+                            <includes>
+                                <include>org/**</include>
+                            </includes>
+                        </filter>
+                        <filter>
+                            <artifact>org.snakeyaml:snakeyaml-engine</artifact>
+                            <includes>
+                                <include>org/**</include>
+                            </includes>
+                        </filter>
                     </filters>
                     <relocations>
                         <relocation>
@@ -195,6 +247,22 @@
                         <relocation>
                             <pattern>org.objectweb.asm</pattern>
                             <shadedPattern>shaded.fencing.asm</shadedPattern>
+                        </relocation>
+                        <relocation>
+                            <pattern>com.fasterxml.jackson.core</pattern>
+                            <shadedPattern>shaded.fencing.jackson</shadedPattern>
+                        </relocation>
+                        <relocation>
+                            <pattern>com.ctc.wstx</pattern>
+                            <shadedPattern>shaded.fencing.wstx</shadedPattern>
+                        </relocation>
+                        <relocation>
+                            <pattern>org.codehaus.stax2</pattern>
+                            <shadedPattern>shaded.fencing.stax2</shadedPattern>
+                        </relocation>
+                        <relocation>
+                            <pattern>org.snakeyaml.engine</pattern>
+                            <shadedPattern>shaded.fencing.snakeyaml</shadedPattern>
                         </relocation>
                     </relocations>
                 </configuration>

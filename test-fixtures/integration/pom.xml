@@ -25,7 +25,7 @@
             <groupId>dev.fencing</groupId>
             <artifactId>fencing-checker</artifactId>
         </dependency>
-        <!-- The checker's classes need these two until they are packaged. -->
+        <!-- The checker's classes need these three until they are packaged. -->
         <dependency>
             <groupId>com.github.jsqlparser</groupId>
             <artifactId>jsqlparser</artifactId>
@@ -33,6 +33,10 @@
         <dependency>
             <groupId>org.ow2.asm</groupId>
             <artifactId>asm-analysis</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.fasterxml.woodstox</groupId>
+            <artifactId>woodstox-core</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.fencing</groupId>
@@ -439,6 +443,21 @@
                                     <groupId>org.ow2.asm</groupId>
                                     <artifactId>asm-analysis</artifactId>
                                     <version>${asm.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.fasterxml.jackson.core</groupId>
+                                    <artifactId>jackson-core</artifactId>
+                                    <version>${jackson.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.fasterxml.woodstox</groupId>
+                                    <artifactId>woodstox-core</artifactId>
+                                    <version>${woodstox.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>org.snakeyaml</groupId>
+                                    <artifactId>snakeyaml-engine</artifactId>
+                                    <version>${snakeyaml-engine.version}</version>
                                 </path>
                             </annotationProcessorPaths>
                         </configuration>

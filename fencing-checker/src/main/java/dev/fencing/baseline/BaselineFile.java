@@ -1,5 +1,6 @@
 package dev.fencing.baseline;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.sql.StatementDigest;
 import java.io.IOException;
@@ -113,18 +114,7 @@ public final class BaselineFile {
      * @throws IllegalArgumentException if the text is malformed
      */
     public static Baseline read(String text) {
-        // The version decides how entries are read, and a JSON formatter may have sorted it after them.
-        int version = fileVersion(new JsonReader(text));
-        JsonReader json = new JsonReader(text);
-        List<BaselineEntry> entries = new ArrayList<>();
-        json.object(name -> {
-            if (name.equals("findings")) {
-                json.array(() -> entries.add(entry(json, version)));
-            } else {
-                json.skipValue();
-            }
-        });
-        return new Baseline(entries);
+        return new Baseline(BaselineJson.entries(text));
     }
 
     public static String write(Baseline baseline) {
@@ -148,72 +138,6 @@ public final class BaselineFile {
                         owner.isJob() ? Stream.of(owner.job()) : Stream.of(owner.writer(), entry.fingerprint()))
                 .hash();
         return HexFormat.fromHexDigits(hash, 0, 2) % SECTIONS;
-    }
-
-    private static int fileVersion(JsonReader json) {
-        Set<String> names = new HashSet<>();
-        List<Integer> versions = new ArrayList<>();
-        json.object(name -> {
-            if (!names.add(name)) {
-                throw json.error("duplicate name");
-            }
-            if (name.equals("version")) {
-                versions.add(version(json));
-            } else {
-                json.skipValue();
-            }
-        });
-        json.end();
-        if (versions.isEmpty() || !names.contains("findings")) {
-            throw json.error("expected \"version\" and \"findings\"");
-        }
-        return versions.get(0);
-    }
-
-    private static int version(JsonReader json) {
-        int version = json.count();
-        if (version < 1 || version > BaselineEntry.CURRENT) {
-            throw json.error("unsupported version " + version + " (upgrade Fencing to read versions above "
-                    + BaselineEntry.CURRENT + ")");
-        }
-        return version;
-    }
-
-    private static BaselineEntry entry(JsonReader json, int fileVersion) {
-        Map<String, String> strings = new HashMap<>();
-        Map<String, Integer> numbers = new HashMap<>();
-        List<String> methods = new ArrayList<>();
-        json.object(name -> {
-            switch (name) {
-                case "path", "rule", "fingerprint", "text", "table", "job", "evidence", "writer", "source" ->
-                    strings.put(name, json.string());
-                case "methods" -> json.array(() -> methods.add(json.string()));
-                case "count" -> numbers.put(name, json.count());
-                case "version" -> numbers.put(name, version(json));
-                default -> json.skipValue();
-            }
-        });
-        UnaryOperator<String> required = name -> Optional.ofNullable(strings.get(name))
-                .orElseThrow(() -> json.error("an entry has no \"" + name + "\""));
-        String path = required.apply("path");
-        int version = numbers.getOrDefault("version", fileVersion);
-        boolean isLegacy = version < BaselineEntry.WITH_OWNERS;
-        return new BaselineEntry(
-                path,
-                required.apply("rule"),
-                required.apply("fingerprint"),
-                numbers.getOrDefault("count", 1),
-                strings.getOrDefault("text", ""),
-                isLegacy ? version : BaselineEntry.CURRENT,
-                strings.getOrDefault("table", ""),
-                isLegacy
-                        ? Owner.NONE
-                        : new Owner(
-                                required.apply("job"),
-                                strings.getOrDefault("evidence", ""),
-                                strings.getOrDefault("writer", ""),
-                                strings.getOrDefault("source", path),
-                                List.copyOf(methods)));
     }
 
     /** What a reviewer needs comes first, and a member that has its default value is left out. */
@@ -246,15 +170,8 @@ public final class BaselineFile {
     }
 
     private static String quoted(String text) {
-        return text.codePoints()
-                .mapToObj(c -> switch (c) {
-                    case '"', '\\' -> "\\" + (char) c;
-                    case '\t' -> "\\t";
-                    default ->
-                        c < ' ' || Character.getType(c) == Character.SURROGATE
-                                ? String.format("\\u%04X", c)
-                                : Character.toString(c);
-                })
-                .collect(Collectors.joining("", "\"", "\""));
+        // A shortened text may end with half of a surrogate pair, which UTF-8 cannot encode.
+        String whole = text.replaceAll("\\p{Cs}", "\uFFFD");
+        return '"' + String.valueOf(JsonStringEncoder.getInstance().quoteAsString(whole)) + '"';
     }
 }

@@ -2,7 +2,6 @@ package dev.fencing.baseline;
 
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
-import dev.fencing.sql.Chars;
 import java.util.Map;
 
 /**
@@ -12,10 +11,10 @@ import java.util.Map;
 public final class Fingerprint {
 
     private final Finding finding;
-    private final Chars text;
+    private final String text;
     private final String current;
 
-    Fingerprint(Finding finding, Chars text, String current) {
+    Fingerprint(Finding finding, String text, String current) {
         this.finding = finding;
         this.text = text;
         this.current = current;
@@ -35,7 +34,7 @@ public final class Fingerprint {
         return finding;
     }
 
-    Chars text() {
+    String text() {
         return text;
     }
 

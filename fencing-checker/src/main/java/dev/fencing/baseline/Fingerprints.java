@@ -1,7 +1,6 @@
 package dev.fencing.baseline;
 
 import dev.fencing.rule.Finding;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -17,10 +16,10 @@ public final class Fingerprints {
 
     private static final Pattern WORD = Pattern.compile("\\S{1,1000}");
 
-    private final Chars text;
+    private final String text;
     private final Optional<JavaTokens> java;
 
-    public Fingerprints(String path, Chars text) {
+    public Fingerprints(String path, String text) {
         this.text = text;
         this.java = path.endsWith(".java") ? Optional.of(new JavaTokens(text)) : Optional.empty();
     }

@@ -1,6 +1,5 @@
 package dev.fencing.baseline;
 
-import dev.fencing.sql.Chars;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +15,12 @@ final class JavaTokens {
 
     private static final String TEXT_BLOCK = "\"\"\"";
 
-    private final Chars text;
+    private final String text;
 
     /** The end of each token by its start. */
     private final NavigableMap<Integer, Integer> tokens = new TreeMap<>();
 
-    JavaTokens(Chars text) {
+    JavaTokens(String text) {
         this.text = text;
         int at = 0;
         while (at < text.length()) {

@@ -2,7 +2,6 @@ package dev.fencing.baseline;
 
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -22,12 +21,12 @@ final class LegacyFingerprints {
 
     private LegacyFingerprints() {}
 
-    static String of(Finding finding, Chars text) {
+    static String of(Finding finding, String text) {
         return hash(rule(finding), finding.table().orElse(""), statement(finding, text));
     }
 
     /** Returns every fingerprint, with its rule, under which version 1 may have recorded a finding. */
-    static Map<String, Rule> candidates(Finding finding, Chars text) {
+    static Map<String, Rule> candidates(Finding finding, String text) {
         String table = finding.table().orElse("");
         String statement = statement(finding, text);
         Map<String, Rule> candidates = new LinkedHashMap<>();
@@ -55,7 +54,7 @@ final class LegacyFingerprints {
     }
 
     /** The text from the finding to the end of its statement: a semicolon, an end tag, or an empty line. */
-    private static String statement(Finding finding, Chars text) {
+    private static String statement(Finding finding, String text) {
         int start = Math.max(0, Math.min(finding.start(), text.length()));
         int least = Math.max(start, Math.min(finding.end(), text.length()));
         StringBuilder statement = new StringBuilder();

@@ -5,7 +5,6 @@ import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
 import java.util.Collections;
 import java.util.HashMap;
@@ -221,7 +220,7 @@ final class LegacyMatcher {
                 || finding.paths().isPresent()) {
             return Optional.empty();
         }
-        Fingerprints file = new Fingerprints(finding.path(), Chars.of(""));
+        Fingerprints file = new Fingerprints(finding.path(), "");
         return Stream.of(Rule.values())
                 .flatMap(rule ->
                         take(
@@ -252,8 +251,7 @@ final class LegacyMatcher {
                                         && wasMisread(
                                                 identity.write().write().at(),
                                                 identity.write().sql().get(),
-                                                Chars.of(
-                                                        identity.write().write().text()))
+                                                identity.write().write().text())
                                 ? takeByLine(path, rules, identity.text(), identity.origin())
                                 : Optional.empty()));
         if (listed.isPresent()) {
@@ -346,7 +344,7 @@ final class LegacyMatcher {
      * Whether release 0.5.0 may have hashed other SQL for a statement. It misread the raw text and some steps of
      * builders, did not know the columns of jOOQ's Kotlin tables, and garbled emoji in Kotlin.
      */
-    private static boolean wasMisread(Finding at, StatementDigest sql, Chars file) {
+    private static boolean wasMisread(Finding at, StatementDigest sql, String file) {
         Predicate<String> has = text -> file.indexOf(text, 0) >= 0;
         if (at.path().endsWith(".kt")
                 && (has.test("jooq") || file.codePoints().anyMatch(Character::isSupplementaryCodePoint))) {

@@ -7,7 +7,6 @@ import dev.fencing.rule.CallPaths.Place;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Interleaving;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.EntityName;
@@ -278,6 +277,6 @@ final class Occurrences {
 
     /** Splitting a file into tokens takes time, and many paths pass through the same files. */
     Fingerprints file(Place place) {
-        return files.computeIfAbsent(place.at().path(), path -> new Fingerprints(path, Chars.of(place.text())));
+        return files.computeIfAbsent(place.at().path(), path -> new Fingerprints(path, place.text()));
     }
 }

@@ -1,6 +1,5 @@
 package dev.fencing.baseline;
 
-import dev.fencing.sql.Chars;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -13,7 +12,7 @@ public final class SourceMethods {
 
     private final List<Map.Entry<Integer, String>> tokens;
 
-    public SourceMethods(Chars text) {
+    public SourceMethods(String text) {
         this.tokens = new JavaTokens(text).all();
     }
 

@@ -245,7 +245,7 @@ final class Compilation implements TaskListener {
                 name -> true,
                 paths::classFile,
                 paths::classesBelow);
-        List<CompilerNaming.SettingsFile> settings = CompilerNaming.settings(paths);
+        CompilerSettings settings = CompilerSettings.read(paths);
         Naming naming = CompilerNaming.of(outside, settings);
         List<SourceFile> withEnums =
                 Stream.concat(sorted.stream(), retained.enums().stream()).toList();
@@ -255,7 +255,7 @@ final class Compilation implements TaskListener {
         Module module = ConfiguredModule.of(withEnums, outside, List.of(), parser);
         ProgramIndex program = ConfiguredModule.index(module);
         MappedTables.configure(program, naming.prefixes(), table -> false);
-        if (CompilerOpenInView.isOff(settings)) {
+        if (settings.disablesOpenInView()) {
             ConfiguredModule.disableOpenInView(program, file -> true);
         }
         Declarations own = TableDeclarations.in(program)
@@ -288,11 +288,10 @@ final class Compilation implements TaskListener {
             others = Optional.of(ConfiguredModule.otherModules(made));
         }
         // The plugin also reads the settings of the other modules.
-        Optional<String> primary = others.isEmpty() ? CompilerDynamicPools.primary(settings) : Optional.empty();
+        Optional<String> primary = others.isEmpty() ? settings.primaryPool() : Optional.empty();
         primary.ifPresent(name -> ConfiguredModule.configureDynamicPools(program, List.of(name)));
-        hasUnreadPools = primary.isEmpty()
-                && outside.exists(DataSources.DYNAMIC_ANNOTATION)
-                && settings.stream().anyMatch(file -> file.text().contains("dynamic"));
+        hasUnreadPools =
+                primary.isEmpty() && outside.exists(DataSources.DYNAMIC_ANNOTATION) && settings.mayHaveDynamicPools();
         if (retained.hasSkippedSources()) {
             skipped = Optional.of(ConfiguredModule.otherModules(made).skipping(retained));
         }

@@ -11,7 +11,6 @@ import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
-import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import java.io.IOException;
 import java.net.URI;
@@ -136,7 +135,7 @@ final class CompilerBaseline {
         if (findings.isEmpty()) {
             return findings;
         }
-        Fingerprints fingerprints = new Fingerprints(source.toString(), Chars.of(text.toString()));
+        Fingerprints fingerprints = new Fingerprints(source.toString(), text.toString());
         Map<Boolean, List<Finding>> byNeedOfPlugin =
                 matcher.remaining(findings.stream().map(fingerprints::of).toList(), each -> each).stream()
                         .map(Fingerprint::finding)

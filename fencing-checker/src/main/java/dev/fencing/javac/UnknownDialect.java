@@ -128,7 +128,7 @@ final class UnknownDialect {
                         .filter(each -> each.rule().rejectsStatement())
                         .count();
         Fit fit = Statements.read(text, reading).fit();
-        boolean isOperator = fit == Fit.DOUBTFUL && XOR.matcher(text.chars()).find();
+        boolean isOperator = fit == Fit.DOUBTFUL && XOR.matcher(text.text()).find();
         return new Candidate(reading, sql, unparsable, errors, isOperator ? Fit.GOOD : fit);
     }
 }

@@ -1,8 +1,10 @@
 package dev.fencing.mapper;
 
 import dev.fencing.sql.SqlText;
+import dev.fencing.xml.SyntaxException;
+import dev.fencing.xml.XmlFile;
+import dev.fencing.xml.XmlNode;
 import dev.fencing.xml.XmlNode.Element;
-import dev.fencing.xml.XmlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,9 +60,13 @@ public final class MapperSql {
     public static Optional<List<SqlText>> ofScript(SqlText text) {
         int start = text.text().indexOf(SCRIPT);
         SqlText script = text.slice(start, text.text().stripTrailing().length());
-        return XmlText.read(script.text())
-                .map(root -> ofElement(root, refid -> List.of()).texts().stream()
-                        .map(variant -> variant.within(script))
-                        .toList());
+        try {
+            XmlNode.Element root = XmlFile.read(SqlText.of(script.text()));
+            return Optional.of(ofElement(root, refid -> List.of()).texts().stream()
+                    .map(variant -> variant.within(script))
+                    .toList());
+        } catch (SyntaxException malformed) {
+            return Optional.empty();
+        }
     }
 }

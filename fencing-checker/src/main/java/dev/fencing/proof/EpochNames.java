@@ -140,7 +140,7 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
             // In SET epoch = ? WHERE epoch < ?, both count as one value. The caller checks what is bound to them.
             return Optional.of(new EpochRef("?", List.of(token)));
         }
-        if (value.text().chars().charAt(token.start()) == '@') {
+        if (value.text().text().charAt(token.start()) == '@') {
             String variable = value.nameOf(token);
             return mayHoldEpoch(variable)
                     ? Optional.of(new EpochRef("variable " + variable, List.of(token)))

@@ -150,7 +150,7 @@ final class DdlCursor {
     /** MySQL's lexer takes double quotes for a string, but they enclose a name in the mode {@code ANSI_QUOTES}. */
     private boolean isName(Token token) {
         return token.isName()
-                || (token.kind() == TokenKind.STRING && tokens.text().chars().charAt(token.start()) == '"');
+                || (token.kind() == TokenKind.STRING && tokens.text().text().charAt(token.start()) == '"');
     }
 
     /** Whether the next token is another piece of the same name, as in {@code app_${tenant}}. */

@@ -250,7 +250,7 @@ public final class SchemaChanges {
         Token origin = sql.origin();
         int start = outer.text().sourceOffset(origin.start());
         boolean verbatim = outer.text().sourceOffset(origin.end() - 1) != start
-                && outer.text().chars().substring(origin.start(), origin.end()).contains(origin.value());
+                && outer.text().text().substring(origin.start(), origin.end()).contains(origin.value());
         return origin.kind() != TokenKind.STRING || verbatim
                 ? sql.tokens()
                 : new Tokens(

@@ -28,24 +28,23 @@ public final class PrefixedPattern {
         }
     }
 
-    public boolean occursIn(CharSequence text) {
+    public boolean occursIn(String text) {
         return find(text, 0).isPresent();
     }
 
     /** Returns the first match that begins at or after a position. */
-    public Optional<Matcher> find(CharSequence text, int from) {
-        Chars chars = Chars.of(text);
-        char[] block = new char[Math.min(BLOCK, chars.length())];
+    public Optional<Matcher> find(String text, int from) {
+        char[] block = new char[Math.min(BLOCK, text.length())];
         Matcher matcher = null;
         // The blocks overlap, so that each prefix is whole in one of them.
-        for (int start = from; start <= chars.length() - LENGTH; start += BLOCK - LENGTH + 1) {
-            int size = Math.min(BLOCK, chars.length() - start);
-            chars.copy(start, start + size, block);
+        for (int start = from; start <= text.length() - LENGTH; start += BLOCK - LENGTH + 1) {
+            int size = Math.min(BLOCK, text.length() - start);
+            text.getChars(start, start + size, block, 0);
             for (int at = nextPrefix(block, 0, size); at >= 0; at = nextPrefix(block, at + 1, size)) {
                 if (matcher == null) {
                     matcher = pattern.matcher(text).useTransparentBounds(true).useAnchoringBounds(false);
                 }
-                if (matcher.region(start + at, chars.length()).lookingAt()) {
+                if (matcher.region(start + at, text.length()).lookingAt()) {
                     return Optional.of(matcher);
                 }
             }

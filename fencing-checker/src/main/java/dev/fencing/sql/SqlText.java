@@ -25,12 +25,12 @@ public final class SqlText {
      */
     public static final char HOLE = '\uE000';
 
-    private final Chars text;
+    private final String text;
     private final int[] starts;
     private final int[] sources;
     private final boolean[] linear;
 
-    private SqlText(Chars text, int[] starts, int[] sources, boolean[] linear) {
+    private SqlText(String text, int[] starts, int[] sources, boolean[] linear) {
         this.text = text;
         this.starts = starts;
         this.sources = sources;
@@ -39,11 +39,6 @@ public final class SqlText {
 
     /** Wraps a whole file, so text offsets equal source offsets. */
     public static SqlText of(String text) {
-        return of(Chars.of(text));
-    }
-
-    /** Wraps a whole file without copying it. */
-    public static SqlText of(Chars text) {
         int hole = text.indexOf(HOLE);
         if (hole < 0 && !text.isEmpty()) {
             return new SqlText(text, new int[] {0}, new int[] {0}, new boolean[] {true});
@@ -51,11 +46,11 @@ public final class SqlText {
         Builder cleaned = new Builder();
         int from = 0;
         while (hole >= 0) {
-            cleaned.add(text.subSequence(from, hole), from, true).append(String.valueOf(HOLE), hole);
+            cleaned.add(text.substring(from, hole), from, true).append(String.valueOf(HOLE), hole);
             from = hole + 1;
             hole = text.indexOf(HOLE, from);
         }
-        return cleaned.add(text.subSequence(from, text.length()), from, true).build();
+        return cleaned.add(text.substring(from, text.length()), from, true).build();
     }
 
     public static Builder builder() {
@@ -67,14 +62,8 @@ public final class SqlText {
         return builder().append(first).append(second).build();
     }
 
-    /** Returns the characters without copying them. */
-    public Chars chars() {
-        return text;
-    }
-
-    /** Returns the text as a string. This copies a large file to the heap: prefer {@link #chars()} for scripts. */
     public String text() {
-        return text.toString();
+        return text;
     }
 
     public int length() {
@@ -156,7 +145,7 @@ public final class SqlText {
             if (linear[i]) {
                 placed.append(outer.slice(sources[i], sources[i] + (end - starts[i])));
             } else {
-                placed.add(text.subSequence(starts[i], end), outer.sourceOffset(sources[i]), false);
+                placed.add(text.substring(starts[i], end), outer.sourceOffset(sources[i]), false);
             }
         }
         return placed.build();
@@ -164,13 +153,13 @@ public final class SqlText {
 
     @Override
     public String toString() {
-        return text.toString();
+        return text;
     }
 
     /** Builds text from pieces with different source positions. */
     public static final class Builder {
 
-        private final Chars.Builder text = new Chars.Builder();
+        private final StringBuilder text = new StringBuilder();
         private int[] starts = new int[4];
         private int[] sources = new int[4];
         private boolean[] linear = new boolean[4];
@@ -210,10 +199,10 @@ public final class SqlText {
             return text.length();
         }
 
-        private Builder add(CharSequence piece, int source, boolean isLinear) {
+        private Builder add(String piece, int source, boolean isLinear) {
             if (!piece.isEmpty()) {
                 beginSegment(text.length(), source, isLinear);
-                text.append(Chars.of(piece));
+                text.append(piece);
             }
             return this;
         }
@@ -222,13 +211,12 @@ public final class SqlText {
             if (from >= to) {
                 return this;
             }
-            Chars range = other.text.subSequence(from, to);
             int first = other.segmentAt(from);
             beginSegment(text.length(), other.sourceOffset(from), other.linear[first]);
             for (int i = first + 1; i < other.starts.length && other.starts[i] < to; i++) {
                 beginSegment(text.length() + (other.starts[i] - from), other.sources[i], other.linear[i]);
             }
-            text.append(range);
+            text.append(other.text, from, to);
             return this;
         }
 
@@ -251,7 +239,7 @@ public final class SqlText {
 
         public SqlText build() {
             return new SqlText(
-                    text.build(),
+                    text.toString(),
                     Arrays.copyOf(starts, segments),
                     Arrays.copyOf(sources, segments),
                     Arrays.copyOf(linear, segments));

@@ -71,18 +71,18 @@ public record StatementDigest(
     /** Returns the digest of the SQL in a range. */
     public static StatementDigest of(SqlText text, int from, int to, Dialect dialect) {
         MessageDigest digest = sha256();
-        Scanner scanner = new Scanner(text.chars(), from, to, dialect);
+        Scanner scanner = new Scanner(text.text(), from, to, dialect);
         boolean complete = true;
         StringBuilder shown = new StringBuilder();
         List<Integer> holes = new ArrayList<>();
         for (int last = from; scanner.next(); last = scanner.end) {
             complete &= scanner.kind != TokenKind.HOLE;
-            update(digest, text.chars(), scanner.start, scanner.end);
+            update(digest, text.text(), scanner.start, scanner.end);
             if (scanner.start > last && !shown.isEmpty() && shown.length() < LONGEST_TEXT) {
                 shown.append(' ');
             }
             for (int at = scanner.start; at < scanner.end; at++) {
-                char c = text.chars().charAt(at);
+                char c = text.text().charAt(at);
                 // A hole inside a quoted string is no token of its own.
                 if (c == SqlText.HOLE) {
                     holes.add(text.sourceOffset(at));

@@ -136,7 +136,7 @@ public final class Tokens {
         if (token.kind() == TokenKind.PARAMETER && name.isEmpty()) {
             return "? at " + token.start();
         }
-        boolean marked = token.kind() == TokenKind.PARAMETER && text.chars().charAt(token.start()) == '@';
+        boolean marked = token.kind() == TokenKind.PARAMETER && text.text().charAt(token.start()) == '@';
         return marked ? "@" + name : name;
     }
 
@@ -166,7 +166,7 @@ public final class Tokens {
 
     /** Returns the text from the first token to the last, including comments and white space. */
     public String asWritten() {
-        return text.chars().substring(start(), end());
+        return text.text().substring(start(), end());
     }
 
     @Override

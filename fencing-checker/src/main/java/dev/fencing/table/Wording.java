@@ -88,12 +88,12 @@ public record Wording(Optional<TableName> mappedTable, Map<String, String> attri
         int at = from;
         for (Token token : tokens.list()) {
             if (at <= token.start() && token.end() <= to) {
-                quoted.append(tokens.text().chars().substring(at, token.start()))
+                quoted.append(tokens.text().text().substring(at, token.start()))
                         .append(quote(tokens, token));
                 at = token.end();
             }
         }
-        return quoted.append(tokens.text().chars().substring(at, to)).toString();
+        return quoted.append(tokens.text().text().substring(at, to)).toString();
     }
 
     /**
@@ -101,7 +101,7 @@ public record Wording(Optional<TableName> mappedTable, Map<String, String> attri
      * constant.
      */
     public String quote(Tokens tokens, Token token) {
-        String written = tokens.text().chars().substring(token.start(), token.end());
+        String written = tokens.text().text().substring(token.start(), token.end());
         if (token.kind() == TokenKind.PARAMETER && written.startsWith("#{") && written.endsWith("}")) {
             return mapperParameter(written.substring(2, written.length() - 1));
         }

@@ -8,40 +8,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds a tree of elements from the events of an XML parser. */
-public final class XmlTree {
+/** Builds a tree of elements from the events of the XML parser. */
+final class XmlTree {
 
     private final Deque<Open> open = new ArrayDeque<>();
 
-    public XmlTree() {
+    XmlTree() {
         open.push(new Open("", Map.of(), new ArrayList<>(), 0));
     }
 
     /** Starts an element. */
-    public void open(String name, Map<String, String> attributes, int start) {
+    void open(String name, Map<String, String> attributes, int start) {
         open.push(new Open(name, attributes, new ArrayList<>(), start));
     }
 
     /** Ends the innermost open element. */
-    public void close(int end) {
+    void close(int end) {
         Open closed = open.pop();
         add(new XmlNode.Element(closed.name, closed.attributes, closed.children, closed.start, end));
     }
 
     /** Adds the character data between two offsets of the file. */
-    public void text(String file, int start, int end) {
+    void text(String file, int start, int end) {
         add(new XmlNode.Text(XmlReferences.resolved(file, start, end), start));
     }
 
     /** Adds the CDATA section between two offsets of the file. */
-    public void cdata(String file, int start, int end) {
+    void cdata(String file, int start, int end) {
         int from = Math.min(end, start + "<![CDATA[".length());
         int to = Math.max(from, end - "]]>".length());
         add(new XmlNode.Text(
                 SqlText.builder().append(file.substring(from, to), from).build(), start));
     }
 
-    public void comment(String text, int start, int end) {
+    void comment(String text, int start, int end) {
         add(new XmlNode.Comment(text, start, end));
     }
 
@@ -49,18 +49,13 @@ public final class XmlTree {
         open.element().children.add(node);
     }
 
-    /** Returns the name of the innermost open element; empty if none is open. */
-    public String name() {
-        return open.element().name;
-    }
-
     /** Returns the number of open elements. */
-    public int depth() {
+    int depth() {
         return open.size() - 1;
     }
 
     /** Returns the root element, once it is closed. Comments before it become its first children. */
-    public Optional<XmlNode.Element> root() {
+    Optional<XmlNode.Element> root() {
         List<XmlNode> children = new ArrayList<>();
         for (XmlNode node : open.getLast().children) {
             if (node instanceof XmlNode.Element root) {

@@ -25,6 +25,6 @@ class DialectHintsTest {
         "'SELECT `a`, GETDATE()', auto"
     })
     void hintsMatchOnlyAtTheStartOfALineWordOrSymbol(String text, String dialect) {
-        assertThat(DialectHints.in(Chars.of(text.replace('~', '\n')))).isEqualTo(dialect);
+        assertThat(DialectHints.in(text.replace('~', '\n'))).isEqualTo(dialect);
     }
 }

@@ -2,7 +2,6 @@ package dev.fencing.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.CharBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -22,7 +21,7 @@ final class PrefixedPatternTest {
         PrefixedPattern prefixed = new PrefixedPattern("set", "set");
         for (int at = 0; at < 1_600; at++) {
             String text = "s".repeat(at) + "set";
-            for (CharSequence each : List.of(text, text + " ".repeat(600), Chars.of(CharBuffer.wrap(text)))) {
+            for (String each : List.of(text, text + " ".repeat(600))) {
                 assertThat(prefixed.find(each, 0).map(Matcher::start)).contains(at);
                 assertThat(prefixed.find(each, at + 1)).isEmpty();
             }

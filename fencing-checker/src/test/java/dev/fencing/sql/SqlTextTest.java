@@ -16,7 +16,7 @@ final class SqlTextTest {
     void eachCharacterKeepsItsSourceInSlicesAndConcatenations() {
         Random random = new Random(1);
         String expected = "0123456789".repeat(60);
-        SqlText text = SqlText.of(Chars.of(CharBuffer.wrap(expected)));
+        SqlText text = SqlText.of(expected);
         List<Integer> sources =
                 new ArrayList<>(IntStream.range(0, text.length()).boxed().toList());
         for (int round = 0; round < 200; round++) {

@@ -27,7 +27,7 @@ final class CheckCommand extends Subcommand {
             terminal.err()
                     .println(
                             "Some findings are in tests. To leave those out, name only the other folders, such as src/main."
-                                    + " With --exclude '**/src/test/**', tests still count as callers.");
+                                    + " With '--exclude=**/src/test/**', tests still count as callers.");
         }
         if (threshold.fails(report)) {
             return Main.FINDINGS;

@@ -53,7 +53,7 @@ public final class Main implements Callable<Integer> {
     }
 
     static int runInThisJvm(String[] arguments) {
-        return run(Path.of("").toAbsolutePath(), Terminal.ofSystem(), ExpandedExcludes.restore(arguments));
+        return run(Path.of("").toAbsolutePath(), Terminal.ofSystem(), arguments);
     }
 
     /** Exits with a command's code, even if the heap is too full to report a failure. */

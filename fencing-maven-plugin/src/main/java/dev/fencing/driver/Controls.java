@@ -82,10 +82,9 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
 
     /** Returns whether a pattern matches a path, as reports show it. */
     static Predicate<String> matching(String pattern, Path root, Path module) {
-        Glob file = new Glob(pattern);
-        Glob folder = new Glob(pattern + "/");
+        Glob withContents = new Glob(pattern + "/");
         return path -> Stream.of(path, ReportPath.of(module, ReportPath.resolve(root, path)))
-                .anyMatch(each -> file.matches(each) || folder.matches(each));
+                .anyMatch(withContents::matches);
     }
 
     private static Rule rule(String id) {

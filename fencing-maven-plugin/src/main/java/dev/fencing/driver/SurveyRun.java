@@ -15,7 +15,6 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.context.Protocols;
-import dev.fencing.sql.Chars;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -101,9 +100,9 @@ public final class SurveyRun {
         Set<String> files = found.stream().map(SurveyedJob::path).collect(Collectors.toSet());
         KotlinFindings kotlin = new KotlinFindings(program);
         results.forEach((module, result) -> {
-            Map<String, Chars> texts = module.inputs().texts();
+            Map<String, String> texts = module.inputs().texts();
             for (SurveyedJob job : found) {
-                Chars text = texts.get(job.path());
+                String text = texts.get(job.path());
                 if (text != null) {
                     jobs.add(new Survey.Job(
                             job, job.path() + ":" + Lines.of(text).line(kotlin.start(job.path(), job.start()))));

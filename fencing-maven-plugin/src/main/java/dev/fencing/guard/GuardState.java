@@ -4,7 +4,6 @@ import dev.fencing.guard.ScriptedGuard.Cause;
 import dev.fencing.schema.Definition;
 import dev.fencing.schema.SchemaChange;
 import dev.fencing.schema.SchemaChanges;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
@@ -76,10 +75,10 @@ public final class GuardState {
 
     /** Whether a script may create, change or drop a guard, or switch its mode. */
     public static boolean mentionsGuard(SqlSource script) {
-        return mentionsGuard(script.text().chars());
+        return mentionsGuard(script.text().text());
     }
 
-    public static boolean mentionsGuard(Chars text) {
+    public static boolean mentionsGuard(String text) {
         return text.indexOf(GuardName.PREFIX, 0) >= 0;
     }
 

@@ -3,7 +3,6 @@ package dev.fencing.input;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.sql.lex.Lexer;
@@ -19,7 +18,7 @@ final class DamagedText {
      * part of the name of a fenced table.
      */
     static Optional<UnreadPart> encoding(TextFile file) {
-        int zero = file.chars().indexOf('\0');
+        int zero = file.text().indexOf('\0');
         if (zero >= 0) {
             return Optional.of(corrupt(
                     file,
@@ -43,7 +42,7 @@ final class DamagedText {
      * last is reported as not analysed.
      */
     static Optional<UnreadPart> conflict(TextFile file, UnreadPart.Kind kind) {
-        Chars text = file.chars();
+        String text = file.text();
         int start = text.startsWith("<<<<<<< ", 0) ? 0 : text.indexOf("\n<<<<<<< ", 0) + 1;
         if (!text.startsWith("<<<<<<< ", start)) {
             return Optional.empty();
@@ -59,7 +58,7 @@ final class DamagedText {
     }
 
     private static boolean isOutsideComments(TextFile file) {
-        Chars text = file.chars();
+        String text = file.text();
         return switch (file.extension()) {
             case "xml" -> file.text().replaceAll("(?s)<!--.*?(?:-->|\\z)", "").indexOf('\uFFFD') >= 0;
             case "yaml", "yml", "json" ->
@@ -72,7 +71,7 @@ final class DamagedText {
     }
 
     private static UnreadPart corrupt(TextFile file, int at, String reason, String remedy) {
-        return Region.of(file, at, Math.min(at + 1, file.chars().length()))
-                .unread(UnreadPart.Kind.CORRUPT, file.chars(), reason, remedy);
+        return Region.of(file, at, Math.min(at + 1, file.text().length()))
+                .unread(UnreadPart.Kind.CORRUPT, file.text(), reason, remedy);
     }
 }

@@ -5,7 +5,6 @@ import static java.util.Map.entry;
 import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.liquibase.FormattedSql;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.Verbs;
 import java.io.IOException;
@@ -137,16 +136,16 @@ enum FileKind {
             return code;
         }
         if (DATA_EXTENSIONS.contains(extension)) {
-            return dataKind(extension, file.chars());
+            return dataKind(extension, file.text());
         }
-        Matcher shebang = SHEBANG.matcher(file.chars());
+        Matcher shebang = SHEBANG.matcher(file.text());
         if (shebang.lookingAt()) {
             return shebang.group(1) == null ? SCRIPT_CODE : SHELL;
         }
-        return FormattedSql.hasHeader(file.chars()) ? CHANGELOG : SQL;
+        return FormattedSql.hasHeader(file.text()) ? CHANGELOG : SQL;
     }
 
-    private static FileKind dataKind(String extension, Chars text) {
+    private static FileKind dataKind(String extension, String text) {
         FileKind other = StatementText.mayWrite(text) ? VALUES : OTHER;
         if (!extension.equals("xml")) {
             boolean isDeployment = extension.startsWith("y")
@@ -169,7 +168,7 @@ enum FileKind {
     /**
      * Returns the local name of an XML file's root element, skipping comments, processing instructions and the DOCTYPE.
      */
-    private static Optional<String> rootElement(Chars text) {
+    private static Optional<String> rootElement(String text) {
         int at = 0;
         while (true) {
             int open = text.indexOf('<', at);
@@ -194,7 +193,7 @@ enum FileKind {
         }
     }
 
-    private static int after(Chars text, String mark, int from) {
+    private static int after(String text, String mark, int from) {
         int found = text.indexOf(mark, from);
         return found < 0 ? text.length() : found + mark.length();
     }

@@ -226,7 +226,7 @@ public final class InputReader {
     private boolean hasSqlBesideSettings(Path file) {
         return String.valueOf(file.getFileName()).matches("application.*\\.toml")
                 && ledger.load(file)
-                        .filter(text -> StatementText.mayWrite(text.chars()))
+                        .filter(text -> StatementText.mayWrite(text.text()))
                         .isPresent();
     }
 
@@ -250,7 +250,7 @@ public final class InputReader {
                 return;
             }
             // Liquibase's comments mean nothing to Flyway. If a changelog includes the file, it is read there.
-            boolean isFlywayFile = kind == FileKind.CHANGELOG && isMigration && FormattedSql.hasHeader(file.chars());
+            boolean isFlywayFile = kind == FileKind.CHANGELOG && isMigration && FormattedSql.hasHeader(file.text());
             if (isFlywayFile || (kind == FileKind.OTHER && namedAsSql)) {
                 kind = FileKind.SQL;
             }
@@ -336,6 +336,6 @@ public final class InputReader {
     }
 
     private List<SqlSource> sources(TextFile file, InitScripts init) {
-        return init.sources(file, ledger.project().filter(file.file(), SqlText.of(file.chars())), dialects);
+        return init.sources(file, ledger.project().filter(file.file(), SqlText.of(file.text())), dialects);
     }
 }

@@ -6,7 +6,6 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.input.names.NameSettings;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.MappedClass;
 import java.util.List;
@@ -44,7 +43,7 @@ public record Inputs(
         List<String> analysed,
         Map<String, InputLedger.Exclusion> excluded,
         List<UnreadPart> unread,
-        Map<String, Chars> texts,
+        Map<String, String> texts,
         MigrationTools tools,
         NameSettings names) {
 

@@ -68,20 +68,20 @@ final class UnsupportedFiles {
                 } else if (!namedAsMigration && JavaScriptFiles.isForBrowser(file)) {
                     record(file, UnreadPart.Kind.INERT, JavaScriptFiles.code(file), ledger);
                 } else if (isScript(path) && (namedAsMigration || usesDatabase(file, inNamedLocation))) {
-                    record(file, UnreadPart.Kind.EXECUTED, file.chars(), ledger);
+                    record(file, UnreadPart.Kind.EXECUTED, file.text(), ledger);
                 } else {
                     boolean isJavaScript = JavaScriptFiles.hasExtension(file.extension());
                     record(
                             file,
                             UnreadPart.Kind.UNKNOWN,
-                            isJavaScript ? JavaScriptFiles.code(file) : file.chars(),
+                            isJavaScript ? JavaScriptFiles.code(file) : file.text(),
                             ledger);
                 }
             });
         }
     }
 
-    private static void record(TextFile file, UnreadPart.Kind kind, CharSequence content, InputLedger ledger) {
+    private static void record(TextFile file, UnreadPart.Kind kind, String content, InputLedger ledger) {
         if (kind == UnreadPart.Kind.EXECUTED || StatementText.mayWrite(content)) {
             ledger.unread(Region.of(file).unread(kind, content, "This type of file is not analysed.", REMEDY));
         } else {
@@ -96,7 +96,7 @@ final class UnsupportedFiles {
      */
     private static boolean usesDatabase(TextFile file, boolean inNamedLocation) {
         return (inNamedLocation && !JavaScriptFiles.hasExtension(file.extension()) && !isBuildScript(file.file()))
-                || CLIENT.occursIn(file.chars());
+                || CLIENT.occursIn(file.text());
     }
 
     /** Whether a script starts a build tool, or is next to a build file. */
@@ -110,8 +110,8 @@ final class UnsupportedFiles {
      * Records a Kotlin, Groovy, Scala or Clojure file as partly unread, because only its string literals are analysed.
      */
     static void recordCode(TextFile file, InputLedger ledger) {
-        boolean writes = LIBRARY.matcher(file.chars()).find()
-                && LIBRARY_WRITE.matcher(file.chars()).find();
+        boolean writes = LIBRARY.matcher(file.text()).find()
+                && LIBRARY_WRITE.matcher(file.text()).find();
         ledger.unread(Region.of(file)
                 .unread(
                         writes ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,

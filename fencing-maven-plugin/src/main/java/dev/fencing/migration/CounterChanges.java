@@ -66,6 +66,6 @@ public record CounterChanges(String sql, List<String> created) {
                 "(?im)^(?:(?!--).)*?\\bCREATE\\s+(?:SEQUENCE|TABLE)\\s+(?:IF\\s+NOT\\s+EXISTS\\s+)?(?:[^\\s.]++\\.)?[\"`]?"
                         + Pattern.quote(name) + "(?![\\w.])");
         return Step.textsOf(histories)
-                .anyMatch(text -> create.matcher(text.text().chars()).find());
+                .anyMatch(text -> create.matcher(text.text().text()).find());
     }
 }

@@ -29,7 +29,7 @@ public record LeaseChanges(String table, String index, List<String> summary) {
         Pattern indexName = Pattern.compile(
                 LeaseTable.unquoted(LeaseTable.indexName(name)), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
         boolean isIndexed = Step.textsOf(histories)
-                .anyMatch(text -> indexName.matcher(text.text().chars()).find());
+                .anyMatch(text -> indexName.matcher(text.text().text()).find());
         return isIndexed ? NONE : new LeaseChanges("", index, List.of("adds an index to " + name));
     }
 

@@ -1,5 +1,14 @@
 package dev.fencing.process;
 
+import java.util.concurrent.CountDownLatch;
+import java.util.UUID;
+import java.io.UncheckedIOException;
+import java.io.BufferedReader;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +42,7 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
 
     private volatile Process process;
     private BlockingQueue<Frame> frames;
+    private CountDownLatch outputEnded;
     private boolean hasStarted;
     private boolean isAbandoned;
     private volatile Optional<String> failure = Optional.empty();
@@ -102,11 +112,24 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
     }
 
     private void start() throws IOException {
-        Process started = command.start();
+        ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        String key = UUID.randomUUID().toString();
+        String address = listener.getInetAddress().getHostAddress() + " " + listener.getLocalPort();
+        command.environment().put(Frame.SOCKET, address + " " + key);
+        Process started;
+        try {
+            started = command.start();
+        } catch (IOException cannotRun) {
+            listener.close();
+            throw cannotRun;
+        }
         BlockingQueue<Frame> received = new LinkedBlockingQueue<>();
         process = started;
         frames = received;
-        inBackground("fencing-replies", () -> readFrames(started, received));
+        outputEnded = new CountDownLatch(1);
+        CountDownLatch ended = outputEnded;
+        inBackground("fencing-output", () -> readOutput(started, listener, ended));
+        inBackground("fencing-replies", () -> readFrames(listener, key, received));
     }
 
     /** Returns the reply, or empty if the process has ended because it was idle. */
@@ -123,8 +146,9 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
                 continue;
             }
             if (frame.kind() == Frame.Kind.END) {
-                if (!process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
-                    throw new IOException("has closed its output");
+                if (!outputEnded.await(EXIT_SECONDS, TimeUnit.SECONDS)
+                        || !process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
+                    throw new IOException("has closed its connection");
                 }
                 // These are the codes of signals. A kill fails the build, however early it comes.
                 hasStarted |= process.exitValue() > 128;
@@ -150,17 +174,38 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
             in.write(request);
             in.flush();
         } catch (IOException ignored) {
-            // The process has ended, which the reader of its output reports.
+            // The process has ended, which the reader of its replies reports.
         }
     }
 
-    private void readFrames(Process process, BlockingQueue<Frame> frames) {
-        try {
-            Frame.read(process.getInputStream(), frames::add, this::remember);
-        } catch (IOException closed) {
-            remember(closed.toString());
+    private void readFrames(ServerSocket listener, String key, BlockingQueue<Frame> frames) {
+        try (listener;
+                Socket socket = listener.accept()) {
+            DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+            // Any user of this machine could connect, and answer that the check has passed.
+            if (!in.readUTF().equals(key)) {
+                remember("Another program has connected to its socket.");
+                return;
+            }
+            while (true) {
+                frames.add(Frame.read(in));
+            }
+        } catch (IOException ended) {
+            // The process has ended, and its exit code and output tell why.
         } finally {
             frames.add(new Frame(Frame.Kind.END));
+        }
+    }
+
+    /** Closes the listener at the end, because a JVM that cannot start never connects. */
+    private void readOutput(Process process, ServerSocket listener, CountDownLatch ended) {
+        try (listener;
+                BufferedReader lines = process.inputReader()) {
+            lines.lines().filter(line -> !line.isBlank()).forEach(this::remember);
+        } catch (IOException | UncheckedIOException closed) {
+            remember(closed.toString());
+        } finally {
+            ended.countDown();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.process;
 
+import dev.fencing.input.format.TextFile;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.source.JavaFile;
 import dev.fencing.source.SourceDeclarations;
@@ -36,8 +37,9 @@ public record ModuleSources(List<Path> roots, Path buildFolder, String encoding)
 
         JavaFile read() {
             try {
-                String text = new String(Files.readAllBytes(path), encoding);
-                return new JavaFile(path.toString(), text.startsWith("\uFEFF") ? text.substring(1) : text);
+                return new JavaFile(
+                        path.toString(),
+                        TextFile.read(path, path.toString(), encoding).text());
             } catch (IOException e) {
                 throw unreadable(path, e);
             }

@@ -1,5 +1,10 @@
 package dev.fencing.process;
 
+import java.util.Objects;
+import java.io.DataOutputStream;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.io.DataInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -23,24 +28,37 @@ public final class RequestServer {
      */
     private static final long IDLE_FACTOR = 10;
 
-    private final OutputStream out = new FileOutputStream(FileDescriptor.out);
+    private static final int CONNECT_MILLIS = 10_000;
+
+    private final OutputStream out;
     private final BlockingQueue<byte[]> requests = new LinkedBlockingQueue<>();
     private final Request.Context context = new Request.Context(
-            new HashMap<>(), line -> send(new Frame(Frame.Kind.LOG, line.getBytes(StandardCharsets.UTF_8)).lines()));
+            new HashMap<>(), line -> send(new Frame(Frame.Kind.LOG, line.getBytes(StandardCharsets.UTF_8)).bytes()));
 
-    private RequestServer() {}
+    private RequestServer(OutputStream out) {
+        this.out = out;
+    }
 
     /**
      * Never returns. The JVM ends with its standard input, which the system closes even if Maven is killed. It also
      * ends when it is idle, because a host such as an IDE may never report the end of a build.
      */
-    public static void serve() throws InterruptedException {
-        RequestServer server = new RequestServer();
+    public static void serve() throws IOException, InterruptedException {
+        RequestServer server = new RequestServer(connect());
         AnalysisProcess.inBackground("fencing-requests", server::readRequests);
         AnalysisProcess.inBackground("fencing-heartbeat", server::sendHeartbeats);
         server.answerUntilIdle();
-        server.send(new Frame(Frame.Kind.IDLE).lines());
+        server.send(new Frame(Frame.Kind.IDLE).bytes());
         Runtime.getRuntime().halt(0);
+    }
+
+    private static OutputStream connect() throws IOException {
+        String[] replies = Objects.requireNonNull(System.getenv(Frame.SOCKET)).split(" ", -1);
+        Socket socket = new Socket(Proxy.NO_PROXY);
+        socket.setTcpNoDelay(true);
+        socket.connect(new InetSocketAddress(replies[0], Integer.parseInt(replies[1])), CONNECT_MILLIS);
+        new DataOutputStream(socket.getOutputStream()).writeUTF(replies[2]);
+        return socket.getOutputStream();
     }
 
     private void answerUntilIdle() throws InterruptedException {
@@ -52,7 +70,7 @@ public final class RequestServer {
                 return;
             }
             long start = System.nanoTime();
-            send(new Frame(Frame.Kind.REPLY, answer(request)).lines());
+            send(new Frame(Frame.Kind.REPLY, answer(request)).bytes());
             idleMillis = Math.max(idleMillis, IDLE_FACTOR * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
         }
     }
@@ -82,7 +100,7 @@ public final class RequestServer {
     }
 
     private void sendHeartbeats() {
-        List<byte[]> heartbeat = new Frame(Frame.Kind.HEARTBEAT).lines();
+        byte[] heartbeat = new Frame(Frame.Kind.HEARTBEAT).bytes();
         try {
             while (true) {
                 send(heartbeat);
@@ -94,11 +112,9 @@ public final class RequestServer {
     }
 
     /** It allocates nothing, so that the heartbeat survives a full heap. */
-    private synchronized void send(List<byte[]> lines) {
+    private synchronized void send(byte[] frame) {
         try {
-            for (int i = 0; i < lines.size(); i++) {
-                out.write(lines.get(i));
-            }
+            out.write(frame);
         } catch (IOException mavenHasEnded) {
             Runtime.getRuntime().halt(1);
         }

@@ -46,7 +46,6 @@ final class Values {
         OPTIONAL_INT,
         PATH,
         PATTERN,
-        GLOB,
         DECLARATIONS
     }
 
@@ -110,8 +109,6 @@ final class Values {
         } else if (value instanceof Pattern pattern) {
             writeText(Kind.PATTERN, pattern.pattern(), out);
             out.writeInt(pattern.flags());
-        } else if (value instanceof Glob) {
-            writeText(Kind.GLOB, value.toString(), out);
         } else if (value instanceof Declarations tables) {
             writeText(Kind.DECLARATIONS, TableIndex.write(tables), out);
         } else {
@@ -160,7 +157,6 @@ final class Values {
             case OPTIONAL_INT -> in.getInt() == 0 ? OptionalInt.empty() : OptionalInt.of((Integer) read(in));
             case PATH -> Path.of(URI.create(readText(in)));
             case PATTERN -> Pattern.compile(readText(in), in.getInt());
-            case GLOB -> new Glob(readText(in));
             case DECLARATIONS -> TableIndex.read(readText(in));
         };
     }

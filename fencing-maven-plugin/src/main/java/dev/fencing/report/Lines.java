@@ -1,6 +1,5 @@
 package dev.fencing.report;
 
-import dev.fencing.sql.Chars;
 import java.nio.CharBuffer;
 import java.util.Arrays;
 
@@ -11,15 +10,15 @@ import java.util.Arrays;
  */
 public final class Lines {
 
-    private final Chars text;
+    private final String text;
     private final int[] starts;
 
-    private Lines(Chars text, int[] starts) {
+    private Lines(String text, int[] starts) {
         this.text = text;
         this.starts = starts;
     }
 
-    public static Lines of(CharSequence text) {
+    public static Lines of(String text) {
         int[] starts = new int[16];
         int count = 1;
         for (int at = 0; at < text.length(); at++) {
@@ -32,7 +31,7 @@ public final class Lines {
                 starts[count++] = at + 1;
             }
         }
-        return new Lines(Chars.of(text), Arrays.copyOf(starts, count));
+        return new Lines(text, Arrays.copyOf(starts, count));
     }
 
     /** The line that holds {@code offset}, counted from 1. An offset past the end is on the last line. */
@@ -60,7 +59,7 @@ public final class Lines {
         return CharBuffer.wrap(text, starts[line - 1], end);
     }
 
-    public Chars chars() {
+    public String text() {
         return text;
     }
 

@@ -10,7 +10,6 @@ import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.JobStep;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteSite;
-import dev.fencing.sql.Chars;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +67,7 @@ public record Report(
      *
      * @param texts the text of each file by its path
      */
-    public static Report of(CheckResult result, Map<String, ? extends CharSequence> texts, Coverage coverage) {
+    public static Report of(CheckResult result, Map<String, String> texts, Coverage coverage) {
         Overrides overrides = coverage.overrides();
         Set<String> excluded = overrides.excludedPaths();
         Function<String, Lines> lines = perFile(texts, (path, text) -> Lines.of(text));
@@ -93,7 +92,7 @@ public record Report(
     }
 
     /** Adds the entry points. {@code texts} holds the text of each file by its path. */
-    public Report withEntryPoints(List<EntryPoint> found, Map<String, ? extends CharSequence> texts) {
+    public Report withEntryPoints(List<EntryPoint> found, Map<String, String> texts) {
         Function<String, Lines> lines = perFile(texts, (path, text) -> Lines.of(text));
         return new Report(
                 findings,
@@ -225,10 +224,10 @@ public record Report(
     }
 
     private static <T> Function<String, T> perFile(
-            Map<String, ? extends CharSequence> texts, BiFunction<String, Chars, T> compute) {
+            Map<String, String> texts, BiFunction<String, String, T> compute) {
         Map<String, T> cache = new HashMap<>();
         return path -> cache.computeIfAbsent(
                 path,
-                key -> compute.apply(key, Chars.of(Objects.<CharSequence>requireNonNullElse(texts.get(key), ""))));
+                key -> compute.apply(key, texts.getOrDefault(key, "")));
     }
 }

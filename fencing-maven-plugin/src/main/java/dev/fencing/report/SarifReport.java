@@ -1,5 +1,6 @@
 package dev.fencing.report;
 
+import java.net.URLEncoder;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Offer;
@@ -26,8 +27,7 @@ public final class SarifReport {
     /** Also written, so that code hosts keep matching the alerts that they already have. */
     static final String LEGACY_FINGERPRINT = "fencingStatement/v1";
 
-    private static final String PLAIN =
-            "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/-._~!$&'()*+,;=@";
+
 
     private static final String SCHEMA =
             "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
@@ -242,16 +242,7 @@ public final class SarifReport {
 
     /** Returns the path as a relative URI. Colons are escaped too, so that no part is taken for a scheme. */
     static String uri(String path) {
-        StringBuilder uri = new StringBuilder();
-        for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
-            char c = (char) (b & 0xff);
-            if (PLAIN.indexOf(c) >= 0) {
-                uri.append(c);
-            } else {
-                uri.append(String.format("%%%02X", (int) c));
-            }
-        }
-        return uri.toString();
+        return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("+", "%20").replace("%2F", "/");
     }
 
     private static String uri(String file, String prefix) {

@@ -72,7 +72,7 @@ final class MainTest {
                 "app/src/test/java/Fixture.java",
                 "class Fixture { void clear(java.sql.Statement s) { s.execute(\"" + UNFENCED + "\"); } }");
         run(1, CHECK + "app");
-        assertThat(errors).contains("--exclude '**/src/test/**'");
+        assertThat(errors).contains("'--exclude=**/src/test/**'");
         run(0, CHECK + "--exclude **/src/test/** app");
         assertThat(errors).isEmpty();
     }

@@ -16,6 +16,8 @@ import dev.fencing.process.AnalysisProcess;
 import dev.fencing.process.Request;
 import dev.fencing.table.TableOptions;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,20 +119,6 @@ final class AnalysisJvmTest {
     }
 
     @Test
-    void aLargeFileIsCheckedWithoutATemporaryFolder() throws IOException {
-        Files.writeString(folder.resolve("big.sql"), "SELECT 1;\n".repeat(30_000) + "UPDATE stock SET n = 0;");
-        Properties system = (Properties) System.getProperties().clone();
-        system.setProperty("java.io.tmpdir", "missing");
-        ProcessBuilder command = AnalysisJvm.command(System.getProperty("java.class.path", ""), List.of(), system);
-        Analysis analysis = start(command.directory(folder.toFile()));
-        Request.Check check = check("big.sql");
-
-        assertThat(command.command()).contains("-Djava.io.tmpdir=missing");
-        assertThat(analysis.run(check)).isTrue();
-        assertThat(analysis.run(verdict(check)).failure()).contains("1 error (1 MissingEpochPredicate)");
-    }
-
-    @Test
     void anIdleProcessEndsAndALaterRequestStillGetsItsAnswer() throws Exception {
         Files.writeString(folder.resolve("clear.sql"), "UPDATE stock SET n = 0;");
         ProcessBuilder command = command();
@@ -207,10 +195,28 @@ final class AnalysisJvmTest {
 
     @Test
     void theProcessEndsWithItsInputAsWhenMavenIsKilled() throws Exception {
-        Process process = command().start();
-        process.getOutputStream().close();
+        try (ServerSocket maven = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ProcessBuilder command = command();
+            command.environment()
+                    .put(
+                            "FENCING_REPLIES",
+                            maven.getInetAddress().getHostAddress() + " " + maven.getLocalPort() + " key");
+            Process process = command.start();
+            process.getOutputStream().close();
 
-        assertThat(process.waitFor()).isZero();
+            assertThat(process.waitFor()).isZero();
+        }
+    }
+
+    @Test
+    void aProgramWithoutTheKeyCannotAnswer() throws IOException {
+        Files.writeString(folder.resolve("clear.sql"), "UPDATE stock SET n = 0;");
+        ProcessBuilder command = command();
+        command.command().addAll(0, List.of("sh", "-c", "FENCING_REPLIES=\"${FENCING_REPLIES}x\" exec \"$@\"", "sh"));
+        Analysis analysis = start(command);
+
+        assertThat(analysis.run(check("clear.sql"))).isTrue();
+        assertThat(warnings).singleElement().asString().contains("Another program has connected");
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares the checker's own JSON code with Jackson, which wrote the existing baselines. */
+/** Tests the JSON of a baseline, also as merges and formatters leave it. */
 class BaselineJsonTest {
 
     @Property(tries = 200, seed = "1")
@@ -52,7 +52,6 @@ class BaselineJsonTest {
                 "[{\"count\": -1}]}",
                 "[{\"count\": 99999999999}]}",
                 "[]} x",
-                "[],}",
                 "[{\"path\": \"\\x\"}]}",
                 "[], \"findings\": []}",
                 "{}}"

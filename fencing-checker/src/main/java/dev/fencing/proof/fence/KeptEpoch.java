@@ -64,7 +64,7 @@ public final class KeptEpoch {
         for (int i = 0; i < tokens.size(); i++) {
             Token token = tokens.get(i);
             boolean inserted =
-                    token.kind() == TokenKind.HOLE || tokens.text().chars().startsWith("${", token.start());
+                    token.kind() == TokenKind.HOLE || tokens.text().text().startsWith("${", token.start());
             if (inserted && !tokens.is(i - 1, "=") && !tokens.is(i + 1, ".")) {
                 return false;
             }

@@ -1,6 +1,6 @@
 package dev.fencing.rule.allowance;
 
-import dev.fencing.sql.Chars;
+import dev.fencing.sql.lex.Characters;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.time.LocalDate;
@@ -31,7 +31,7 @@ public record AllowanceComment(
     private static final Pattern BECAUSE = Pattern.compile("\\bbecause\\b", Pattern.CASE_INSENSITIVE);
 
     /** Returns all allowance comments in order, including misspelt ones and those in routine bodies. */
-    public static List<AllowanceComment> in(Chars text) {
+    public static List<AllowanceComment> in(String text) {
         List<AllowanceComment> found = new ArrayList<>();
         Matcher keyword = KEYWORD.matcher(text);
         int from = 0;
@@ -40,7 +40,7 @@ public record AllowanceComment(
             int commentStart = commentStart(text, keyword.start());
             if (commentStart >= 0) {
                 boolean block = text.startsWith("/*", commentStart);
-                int close = block ? text.indexOf("*/", from) : text.endOfLine(from, text.length());
+                int close = block ? text.indexOf("*/", from) : Characters.endOfLine(text, from, text.length());
                 int end = close < 0 ? text.length() : block ? close + 2 : close;
                 String rest = text.substring(from, close < 0 ? text.length() : close);
                 found.add(parse(commentStart, end, keyword.group(1), keyword.group(2), keyword.group(3), rest));
@@ -66,7 +66,7 @@ public record AllowanceComment(
      * Does the same as {@link Matcher#find(int)}, but tries the pattern only where {@code fenc} occurs. The JDK's
      * search is slow for a pattern that ignores case.
      */
-    private static boolean find(Matcher keyword, Chars text, int from) {
+    private static boolean find(Matcher keyword, String text, int from) {
         for (int at = from, length = text.length(); at < length; at++) {
             char c = text.charAt(at);
             if ((c == 'f' || c == 'F')
@@ -124,7 +124,7 @@ public record AllowanceComment(
     }
 
     /** Returns the offset of the comment delimiter directly before {@code at}, or -1 if there is none. */
-    private static int commentStart(Chars text, int at) {
+    private static int commentStart(String text, int at) {
         int i = at;
         while (i > 0 && (text.charAt(i - 1) == ' ' || text.charAt(i - 1) == '\t')) {
             i--;

@@ -1,9 +1,9 @@
 package dev.fencing.rule.allowance;
 
+import dev.fencing.sql.lex.Characters;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.parse.SortedLists;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
@@ -98,7 +98,7 @@ final class AllowanceScopes {
         Token token = tokens.get(next);
         int from = token.start() <= comment.start() ? skipComments(comment.end()) : token.start();
         int begin = script.text().sourceOffset(from);
-        int semicolon = script.text().chars().indexOf(';', from);
+        int semicolon = script.text().text().indexOf(';', from);
         int end = script.text().sourceOffset(semicolon < 0 ? script.text().length() : semicolon);
 
         int first = SortedLists.lowerBound(writes, write -> ParsedScript.start(write.at()), begin);
@@ -119,7 +119,7 @@ final class AllowanceScopes {
     }
 
     private int skipComments(int from) {
-        Chars text = script.text().chars();
+        String text = script.text().text();
         int i = from;
         while (i < text.length()) {
             if (Character.isWhitespace(text.charAt(i))) {
@@ -154,6 +154,6 @@ final class AllowanceScopes {
     }
 
     private boolean hasLineBreak(int from, int to) {
-        return script.text().chars().endOfLine(from, to) < to;
+        return Characters.endOfLine(script.text().text(), from, to) < to;
     }
 }

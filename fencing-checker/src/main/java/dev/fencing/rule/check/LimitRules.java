@@ -92,7 +92,7 @@ final class LimitRules {
     private WriteMentions scan(List<Tokens> parts, Schema schema) {
         return WriteMentions.in(
                 parts.stream()
-                        .map(part -> CharBuffer.wrap(part.text().chars(), part.start(), part.end()))
+                        .map(part -> CharBuffer.wrap(part.text().text(), part.start(), part.end()))
                         .toList(),
                 name -> resolver.written(name, schema).stream()
                         .map(WrittenTable::declared)

@@ -233,7 +233,7 @@ public final class SqlChecker {
 
     /** Whether a text may concern a declared table. It is not parsed for that. */
     public boolean mayBeRelevant(ParsedSql sql, Notation notation) {
-        return prefilter.mayBeRelevant(sql.text().chars(), MYBATIS.contains(notation));
+        return prefilter.mayBeRelevant(sql.text().text(), MYBATIS.contains(notation));
     }
 
     /**
@@ -304,7 +304,7 @@ public final class SqlChecker {
     }
 
     private CheckResult undoScript(SqlSource source, Predicate<DeclaredTable> protectedAtStart) {
-        if (!prefilter.mayBeRelevant(source.text().chars())) {
+        if (!prefilter.mayBeRelevant(source.text().text())) {
             return CheckResult.empty();
         }
         ParsedScript script = ParsedScript.of(source, 0);

@@ -11,14 +11,7 @@ import dev.fencing.sql.SqlText;
  * @param reason why it was not analysed, as a sentence
  */
 public record UnreadPart(
-        Kind kind,
-        String path,
-        int start,
-        int end,
-        CharSequence content,
-        SqlText comments,
-        String reason,
-        String remedy) {
+        Kind kind, String path, int start, int end, String content, SqlText comments, String reason, String remedy) {
 
     /** What is known about the part without analysing it. This decides when the part is reported. */
     public enum Kind {

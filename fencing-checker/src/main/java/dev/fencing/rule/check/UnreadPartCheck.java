@@ -101,7 +101,7 @@ public final class UnreadPartCheck {
         while (next.isPresent()) {
             Matcher write = next.get();
             next = WRITE.find(part.content(), write.end());
-            CharSequence head = part.content().subSequence(write.start(), Math.max(write.end(), write.end("joined")));
+            String head = part.content().substring(write.start(), Math.max(write.end(), write.end("joined")));
             Set<DeclaredTable> declared = WriteMentions.in(
                             List.of(QUALIFIER.matcher(head).replaceAll(" ")), tables::named)
                     .tables();
@@ -125,7 +125,7 @@ public final class UnreadPartCheck {
         }
     }
 
-    private boolean namesProtectedTable(CharSequence content) {
+    private boolean namesProtectedTable(String content) {
         return NAME.matcher(content)
                 .results()
                 .anyMatch(name -> tables.names().contains(name.group().toLowerCase(Locale.ROOT)));
@@ -135,8 +135,8 @@ public final class UnreadPartCheck {
      * Whether a match of {@link #WRITE} is SQL rather than English. The format of the file is unknown, so the statement
      * is tried with several possible ends: its closing quote, an XML end tag, the end of its line or of the sample.
      */
-    private static boolean isSql(CharSequence content, Matcher write) {
-        String sample = content.subSequence(write.start(), Math.min(content.length(), write.start() + SAMPLE))
+    private static boolean isSql(String content, Matcher write) {
+        String sample = content.substring(write.start(), Math.min(content.length(), write.start() + SAMPLE))
                 .toString();
         char before = write.start() == 0 ? ' ' : content.charAt(write.start() - 1);
         int afterTable = write.end() - write.start();
@@ -150,7 +150,7 @@ public final class UnreadPartCheck {
     }
 
     private void report(UnreadPart part, Rule rule, Optional<TableName> table, String consequence) {
-        for (AllowanceComment comment : AllowanceComment.in(part.comments().chars())) {
+        for (AllowanceComment comment : AllowanceComment.in(part.comments().text())) {
             AllowanceTerms allowance = comment.terms();
             Optional<String> problem = comment.problem(tables.declarations(), today);
             if (problem.isEmpty() && !allowance.covers(table.stream().toList())) {

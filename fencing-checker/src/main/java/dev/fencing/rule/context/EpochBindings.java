@@ -116,7 +116,7 @@ public final class EpochBindings {
         Integer ordinal = ordinals().get(use.token().start());
         if (ordinal != null
                 && ofMapper
-                && sql.orElseThrow().text().chars().charAt(use.token().start()) == ':') {
+                && sql.orElseThrow().text().text().charAt(use.token().start()) == ':') {
             return new Provenance.Other(":" + use.token().value());
         }
         return ordinal == null

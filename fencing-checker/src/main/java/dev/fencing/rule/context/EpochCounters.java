@@ -1,6 +1,5 @@
 package dev.fencing.rule.context;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.HashMap;
@@ -61,7 +60,7 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
      * Adds the sequences that the claims in some files use. This searches their text, because the names must be known
      * before any statement is checked.
      */
-    public EpochCounters andOfClaims(List<? extends CharSequence> files, Declarations declarations) {
+    public EpochCounters andOfClaims(List<String> files, Declarations declarations) {
         Map<String, String> expressions = new HashMap<>();
         Set<String> sequences = new HashSet<>();
         search(files, declarations, (column, next) -> {
@@ -77,7 +76,7 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
     }
 
     /** Returns those sequences as they are written. */
-    public static Set<String> ofClaims(List<? extends CharSequence> files, Declarations declarations) {
+    public static Set<String> ofClaims(List<String> files, Declarations declarations) {
         Set<String> found = new HashSet<>();
         search(files, declarations, (column, next) -> found.add(sequence(next)));
         return found;
@@ -89,13 +88,12 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
         return next.find() ? Optional.of(sequence(next)) : Optional.empty();
     }
 
-    private static void search(
-            List<? extends CharSequence> files, Declarations declarations, BiConsumer<String, Matcher> found) {
+    private static void search(List<String> files, Declarations declarations, BiConsumer<String, Matcher> found) {
         declarations.claims().stream()
                 .flatMap(table ->
                         Stream.of(table.epochColumn(), table.epochColumn().toUpperCase(Locale.ROOT)))
                 .distinct()
-                .forEach(column -> files.stream().map(Chars::of).forEach(text -> {
+                .forEach(column -> files.forEach(text -> {
                     for (int at = text.indexOf(column, 0); at >= 0; at = text.indexOf(column, at + 1)) {
                         Matcher next = NEXT_VALUE.matcher(text).region(at + column.length(), text.length());
                         if (next.lookingAt()) {

@@ -1,7 +1,6 @@
 package dev.fencing.rule.fix;
 
 import dev.fencing.rule.Edit;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
@@ -102,7 +101,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
 
     /** Formats the statement with the author's line breaks, indented relative to its first word. */
     private static String format(Tokens tokens, int indentation, Wording wording) {
-        Chars text = tokens.text().chars();
+        String text = tokens.text().text();
         StringBuilder formatted = new StringBuilder();
         int at = 0;
         for (Token token : tokens.list()) {
@@ -125,7 +124,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
 
     /** Returns the indentation of a statement, or 0 if it does not start its line. */
     private static int indentation(Tokens statement) {
-        Chars text = statement.text().chars();
+        String text = statement.text().text();
         int line = text.lastIndexOf('\n', statement.start()) + 1;
         String before = text.substring(line, statement.start());
         return before.isBlank() ? before.length() : 0;

@@ -1,6 +1,5 @@
 package dev.fencing.rule.parse;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.Reading.Basis;
@@ -87,7 +86,7 @@ public final class DialectChooser {
         if (named.isPresent()) {
             return text.as(named.get(), Basis.PATH, List.of());
         }
-        Set<String> hints = DialectHints.strong(sql.chars(), !runner.splitsAtMarkers());
+        Set<String> hints = DialectHints.strong(sql.text(), !runner.splitsAtMarkers());
         return driver.flatMap(database -> byDriver(text, database, hints)).orElseGet(() -> bySyntax(text, hints));
     }
 
@@ -96,7 +95,7 @@ public final class DialectChooser {
         String family = database.id().replace("mariadb", "mysql");
         if (hints.isEmpty()) {
             boolean suitsPostgreSql = family.equals("mysql")
-                    && DialectHints.weak(text.sql().chars()).contains("postgresql");
+                    && DialectHints.weak(text.sql().text()).contains("postgresql");
             if (suitsPostgreSql || text.isRejectedBy(database)) {
                 return Optional.empty();
             }
@@ -119,7 +118,7 @@ public final class DialectChooser {
         if (hints.size() == 1) {
             return text.as(Dialects.named(hints.iterator().next()), Basis.SYNTAX, ofDriver);
         }
-        Chars chars = text.sql().chars();
+        String chars = text.sql().text();
         // A string such as 'it\'s' ends only with MySQL's escapes.
         if (text.beginning().contains("\\'") && text.isRejectedBy(AUTO) && text.fit(MYSQL) == Fit.GOOD) {
             return text.as(MYSQL, Basis.SYNTAX, POSSIBLE);
@@ -146,7 +145,7 @@ public final class DialectChooser {
         }
 
         String beginning() {
-            return sql.chars().substring(0, Math.min(sql.length(), MAX_TRIED));
+            return sql.text().substring(0, Math.min(sql.length(), MAX_TRIED));
         }
 
         boolean isRejectedBy(Dialect database) {
@@ -164,7 +163,7 @@ public final class DialectChooser {
 
         @Override
         public Dialect get() {
-            return stored.orElseGet(() -> DialectHints.stored(sql.chars()));
+            return stored.orElseGet(() -> DialectHints.stored(sql.text()));
         }
     }
 }

@@ -68,7 +68,7 @@ public final class HistoryLoader {
             for (int j = 0; j < texts.size(); j++) {
                 SqlSource source = migrations.get(i).texts().get(j);
                 if (texts.get(j).isEmpty()
-                        && (everything || prefilter.mayBeRelevant(source.text().chars()))) {
+                        && (everything || prefilter.mayBeRelevant(source.text().text()))) {
                     ParsedScript script = ParsedScript.of(source, i);
                     texts.set(j, Optional.of(script));
                     script.schemaSteps().forEach(this::addNames);

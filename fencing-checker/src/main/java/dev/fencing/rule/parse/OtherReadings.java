@@ -113,7 +113,7 @@ final class OtherReadings {
     /** Where PostgreSQL is tried as well, H2 adds only its own comments. */
     private boolean mayDifferOnH2() {
         return reading.others().size() == 1
-                || split.ambiguous().stream().anyMatch(at -> text.chars().startsWith("//", at));
+                || split.ambiguous().stream().anyMatch(at -> text.text().startsWith("//", at));
     }
 
     private boolean differs(Tokens theirs, Reading other) {
@@ -126,8 +126,8 @@ final class OtherReadings {
         if (ours.start() != theirs.start() || ours.end() != theirs.end()) {
             return true;
         }
-        Scanner one = new Scanner(text.chars(), ours.start(), ours.end(), Lexer.dialectOf(ours, reading));
-        Scanner two = new Scanner(text.chars(), ours.start(), ours.end(), Lexer.dialectOf(theirs, other));
+        Scanner one = new Scanner(text.text(), ours.start(), ours.end(), Lexer.dialectOf(ours, reading));
+        Scanner two = new Scanner(text.text(), ours.start(), ours.end(), Lexer.dialectOf(theirs, other));
         while (one.next()) {
             if (!two.next() || one.start != two.start || one.end != two.end) {
                 return true;
@@ -157,7 +157,7 @@ final class OtherReadings {
         if (write instanceof Write.ToTable && !onlyInserts) {
             // Dialects divide operators and names differently, so only the bounds of strings are marked.
             for (Token token : at.list()) {
-                String written = at.text().chars().substring(token.start(), token.end());
+                String written = at.text().text().substring(token.start(), token.end());
                 code.append(written.replace(" ", ""))
                         .append(token.kind() == TokenKind.STRING || written.startsWith("\"") ? " " : "");
             }

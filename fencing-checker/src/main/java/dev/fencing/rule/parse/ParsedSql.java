@@ -105,7 +105,7 @@ public final class ParsedSql {
      */
     public Dialect fingerprintDialect() {
         return kind == Kind.JAVA_STRING
-                ? DialectHints.stored(text.chars())
+                ? DialectHints.stored(text.text())
                 : dialect.stored().get();
     }
 
@@ -279,8 +279,8 @@ public final class ParsedSql {
             return false;
         }
         Tokens statement = statements().get(0).tokens();
-        return text.chars().subSequence(0, statement.start()).isBlank()
-                && text.chars().subSequence(statement.end(), text.length()).isBlank();
+        return text.text().substring(0, statement.start()).isBlank()
+                && text.text().substring(statement.end(), text.length()).isBlank();
     }
 
     private PsqlVariables.Filled substituted() {

@@ -1,6 +1,5 @@
 package dev.fencing.rule.parse;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Verbs;
 import java.util.ArrayList;
@@ -66,12 +65,12 @@ public final class TableNamePrefilter {
         return prefilter;
     }
 
-    public boolean mayBeRelevant(Chars text) {
+    public boolean mayBeRelevant(String text) {
         return mayBeRelevant(text, false);
     }
 
     /** {@code isMyBatis} tells that <code>#{…}</code> is a bound value. In other SQL, a template may fill it in. */
-    public boolean mayBeRelevant(Chars text, boolean isMyBatis) {
+    public boolean mayBeRelevant(String text, boolean isMyBatis) {
         int length = text.length();
         int i = 0;
         while (i < length) {
@@ -108,7 +107,7 @@ public final class TableNamePrefilter {
     }
 
     /** MySQL's driver pastes a bound number into the text, so <code>orders_#{shard}</code> does name a table. */
-    private static boolean standsAlone(Chars text, int start) {
+    private static boolean standsAlone(String text, int start) {
         int close = start + 2;
         while (close < text.length() && "{}".indexOf(text.charAt(close)) < 0) {
             close++;
@@ -127,7 +126,7 @@ public final class TableNamePrefilter {
      * Whether the next token after {@code from} starts like a placeholder, such as {@code :table} or {@code %s}, rather
      * than like a table name.
      */
-    private static boolean isFollowedByPlaceholder(Chars text, int from) {
+    private static boolean isFollowedByPlaceholder(String text, int from) {
         int i = from;
         while (i < text.length() && Character.isWhitespace(text.charAt(i))) {
             i++;
@@ -164,7 +163,7 @@ public final class TableNamePrefilter {
             words.add(word);
         }
 
-        boolean contains(int hash, Chars text, int start, int end) {
+        boolean contains(int hash, String text, int start, int end) {
             return hashes[hash & HASH_MASK]
                     && words.contains(text.substring(start, end).toLowerCase(Locale.ROOT));
         }

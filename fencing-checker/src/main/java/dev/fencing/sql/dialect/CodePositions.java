@@ -1,6 +1,5 @@
 package dev.fencing.sql.dialect;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.lex.Scanner;
@@ -13,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class CodePositions {
 
-    private final Chars text;
+    private final String text;
     private final Cursor standard;
     private final Cursor mysql;
 
-    CodePositions(Chars text) {
+    CodePositions(String text) {
         this.text = text;
         this.standard = new Cursor(Dialects.named("postgresql"));
         this.mysql = new Cursor(Dialects.named("mysql"));

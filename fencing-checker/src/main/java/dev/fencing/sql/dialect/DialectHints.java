@@ -1,6 +1,5 @@
 package dev.fencing.sql.dialect;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import java.util.List;
 import java.util.Set;
@@ -81,7 +80,7 @@ public final class DialectHints {
     private DialectHints() {}
 
     /** Returns the id of the dialect that the code suggests; {@code auto} if it suggests none or several. */
-    public static String in(Chars text) {
+    public static String in(String text) {
         Set<String> found = strong(text, true);
         return only(found.isEmpty() ? weak(text) : found);
     }
@@ -91,30 +90,30 @@ public final class DialectHints {
      *
      * @param markersCount whether a line with only {@code GO} or {@code /} is such syntax
      */
-    public static Set<String> strong(Chars text, boolean markersCount) {
+    public static Set<String> strong(String text, boolean markersCount) {
         return inCode(markersCount ? WITH_MARKERS : WITHOUT_MARKERS, text);
     }
 
     /** Returns the databases of which the code is only typical. */
-    public static Set<String> weak(Chars text) {
+    public static Set<String> weak(String text) {
         return inCode(WEAK_HINTS, text);
     }
 
     /**
      * Returns the dialect in which baselines hash a text. As in early releases, hints in strings and comments count.
      */
-    public static Dialect stored(Chars text) {
+    public static Dialect stored(String text) {
         String prefix = prefix(text);
         Set<String> found = STORED.dialectsIn(prefix, null);
         return Dialects.named(only(found.isEmpty() ? WEAK_HINTS.dialectsIn(prefix, null) : found));
     }
 
-    private static Set<String> inCode(HintSearch hints, Chars text) {
+    private static Set<String> inCode(HintSearch hints, String text) {
         String prefix = prefix(text);
-        return hints.dialectsIn(prefix, new CodePositions(Chars.of(prefix)));
+        return hints.dialectsIn(prefix, new CodePositions(prefix));
     }
 
-    private static String prefix(Chars text) {
+    private static String prefix(String text) {
         return text.substring(0, Math.min(text.length(), MAX_SEARCHED));
     }
 

@@ -34,6 +34,6 @@ public final class Dialects {
 
     /** Guesses the dialect of a text; returns {@code auto} if the text suggests none or several. */
     public static Dialect detect(SqlText text) {
-        return named(DialectHints.in(text.chars()));
+        return named(DialectHints.in(text.text()));
     }
 }

@@ -28,6 +28,15 @@ public final class Characters {
         return c < 128 ? (CLASSES[c] & BLANK) != 0 : isWideBlank(c);
     }
 
+    /** Returns the position of the first line break from {@code from} on, or {@code limit}. */
+    public static int endOfLine(String text, int from, int limit) {
+        int at = from;
+        while (at < limit && text.charAt(at) != '\n' && text.charAt(at) != '\r') {
+            at++;
+        }
+        return at;
+    }
+
     private static boolean isWideBlank(char c) {
         return c == '\u00A0' || c == '\uFEFF' || c == '\u0085' || Character.isWhitespace(c) || Character.isSpaceChar(c);
     }

@@ -1,6 +1,5 @@
 package dev.fencing.sql.lex;
 
-import dev.fencing.sql.Chars;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,7 +30,7 @@ final class ForeignSource {
      * Returns the offset at which the Java or JavaScript code starts, or {@link #NONE} if the statement has no such
      * code. {@code from} is the offset just after the keyword CREATE.
      */
-    static int start(Chars text, int from, int limit) {
+    static int start(String text, int from, int limit) {
         Matcher header = HEADER.matcher(text).region(from, Math.min(limit, from + MAX_HEADER_LENGTH));
         return header.lookingAt() ? header.end() : NONE;
     }
@@ -41,7 +40,7 @@ final class ForeignSource {
      * the text if its last character is a closing brace. In any other case SQL may follow the code, so the result is
      * {@link Quotes#UNCLOSED}.
      */
-    static int end(Chars text, int from, int limit) {
+    static int end(String text, int from, int limit) {
         Matcher slash = SLASH_LINE.matcher(text);
         if (slash.find(from)) {
             return slash.start() == from ? from + 1 : Math.min(limit, slash.start());

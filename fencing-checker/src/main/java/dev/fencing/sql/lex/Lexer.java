@@ -1,6 +1,5 @@
 package dev.fencing.sql.lex;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlText;
@@ -26,16 +25,16 @@ public final class Lexer {
 
     /** Returns all tokens of a text. Only white space and comments are left out. */
     public static Tokens tokens(SqlText text, Dialect dialect) {
-        return new Tokens(text, list(text.chars(), 0, text.length(), dialect));
+        return new Tokens(text, list(text.text(), 0, text.length(), dialect));
     }
 
     /** Returns whether a character occurs outside comments. Uses constant memory. */
     public static boolean occursInCode(char wanted, SqlText text, Dialect dialect) {
-        Scanner scanner = new Scanner(text.chars(), 0, text.length(), dialect);
-        int at = text.chars().indexOf(wanted);
+        Scanner scanner = new Scanner(text.text(), 0, text.length(), dialect);
+        int at = text.text().indexOf(wanted);
         while (at >= 0 && scanner.next()) {
             if (at < scanner.start) {
-                at = text.chars().indexOf(wanted, scanner.start);
+                at = text.text().indexOf(wanted, scanner.start);
             }
             if (at >= 0 && at < scanner.end) {
                 return true;
@@ -62,7 +61,7 @@ public final class Lexer {
         if (to - from > Limit.STATEMENT_LENGTH.value()) {
             return Optional.of(Limit.STATEMENT_LENGTH);
         }
-        Scanner scanner = new Scanner(text.chars(), from, to, dialect);
+        Scanner scanner = new Scanner(text.text(), from, to, dialect);
         for (int count = 1; scanner.next(); count++) {
             if (count > Limit.STATEMENT_TOKENS.value()) {
                 return Optional.of(Limit.STATEMENT_TOKENS);
@@ -73,7 +72,7 @@ public final class Lexer {
 
     /** Returns the tokens between two offsets, which are lexed on first access. */
     public static Tokens lazily(SqlText text, int from, int to, Dialect dialect) {
-        return new Tokens(text, TokenList.lazy(new Range(text.chars(), from, to, dialect)));
+        return new Tokens(text, TokenList.lazy(new Range(text.text(), from, to, dialect)));
     }
 
     /** Returns the dialect that was passed to {@link #lazily}, which can change within a script. */
@@ -83,7 +82,7 @@ public final class Lexer {
                 : otherwise;
     }
 
-    public static List<Token> list(Chars text, int from, int to, Dialect dialect) {
+    public static List<Token> list(String text, int from, int to, Dialect dialect) {
         List<Token> tokens = new ArrayList<>();
         Scanner scanner = new Scanner(text, from, to, dialect);
         while (scanner.next()) {
@@ -92,7 +91,7 @@ public final class Lexer {
         return tokens;
     }
 
-    private static Token token(Chars text, Scanner at, Dialect dialect) {
+    private static Token token(String text, Scanner at, Dialect dialect) {
         String value = switch (at.kind) {
             case WORD, NUMBER, SYMBOL, HOLE, UNTERMINATED -> verbatim(text, at.start, at.end);
             case QUOTED_NAME, STRING -> StringContents.value(text, at.start, at.end, dialect);
@@ -101,7 +100,7 @@ public final class Lexer {
         return new Token(at.kind, at.start, at.end, value);
     }
 
-    private static String verbatim(Chars text, int start, int end) {
+    private static String verbatim(String text, int start, int end) {
         char first = text.charAt(start);
         return end - start == 1 && first < SINGLE_CHARACTERS.length
                 ? SINGLE_CHARACTERS[first]
@@ -112,7 +111,7 @@ public final class Lexer {
      * Strips the markers from a parameter: {@code :'epoch'}, {@code #{epoch,jdbcType=BIGINT}} and {@code @epoch} all
      * give {@code epoch}.
      */
-    private static String parameterName(Chars text, int start, int end) {
+    private static String parameterName(String text, int start, int end) {
         if (text.charAt(start) == '%') {
             return text.substring(start + 2, end - 2);
         }
@@ -131,7 +130,7 @@ public final class Lexer {
     }
 
     /** A statement that is lexed on first access, because most statements of a dump are never examined. */
-    private record Range(Chars text, int start, int end, Dialect dialect) implements TokenList.Source {
+    private record Range(String text, int start, int end, Dialect dialect) implements TokenList.Source {
         @Override
         public List<Token> lex() {
             return list(text, start, end, dialect);

@@ -1,15 +1,14 @@
 package dev.fencing.sql.lex;
 
-import dev.fencing.sql.Chars;
 
 /** Scans tokens that start with a digit: numbers, and names such as MySQL's {@code 2fa_code}. */
 final class Numbers {
 
-    private final Chars text;
+    private final String text;
     private final int limit;
     private boolean name;
 
-    Numbers(Chars text, int limit) {
+    Numbers(String text, int limit) {
         this.text = text;
         this.limit = limit;
     }

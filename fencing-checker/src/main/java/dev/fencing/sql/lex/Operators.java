@@ -1,6 +1,5 @@
 package dev.fencing.sql.lex;
 
-import dev.fencing.sql.Chars;
 
 /** Finds the end of an operator or punctuation mark. */
 final class Operators {
@@ -15,7 +14,7 @@ final class Operators {
      * @param custom whether any run of operator characters is an operator, as in PostgreSQL (manual, "Lexical
      *     Structure"); otherwise only the common operators are recognised
      */
-    static int length(Chars text, int from, int limit, boolean custom) {
+    static int length(String text, int from, int limit, boolean custom) {
         char c = text.charAt(from);
         if (c == '?') {
             // A lone ? is a parameter and does not get here. This is one of PostgreSQL's JSON operators ?| and ?&, or
@@ -25,7 +24,7 @@ final class Operators {
         return custom && CUSTOM.indexOf(c) >= 0 ? customLength(text, from, limit) : commonLength(text, from, limit);
     }
 
-    private static int customLength(Chars text, int from, int limit) {
+    private static int customLength(String text, int from, int limit) {
         int end = from;
         boolean mayEndInSign = false;
         while (end < limit && CUSTOM.indexOf(text.charAt(end)) >= 0) {
@@ -56,7 +55,7 @@ final class Operators {
         return Math.max(1, end - from);
     }
 
-    private static int commonLength(Chars text, int from, int limit) {
+    private static int commonLength(String text, int from, int limit) {
         char a = text.charAt(from);
         char b = from + 1 < limit ? text.charAt(from + 1) : ' ';
         char c = from + 2 < limit ? text.charAt(from + 2) : ' ';

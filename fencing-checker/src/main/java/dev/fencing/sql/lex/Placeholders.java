@@ -1,6 +1,5 @@
 package dev.fencing.sql.lex;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.TokenKind;
 
@@ -10,7 +9,7 @@ import dev.fencing.sql.TokenKind;
  * <p>Some styles stand for a value, such as {@code :epoch}, and others for any text, such as {@code %PREFIX%}.
  * {@code ${x}} can be either, depending on its position in the statement.
  */
-record Placeholders(Chars text, int limit, Dialect dialect) {
+record Placeholders(String text, int limit, Dialect dialect) {
 
     private static final int NONE = -1;
 

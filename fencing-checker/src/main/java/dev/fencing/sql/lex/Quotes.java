@@ -1,10 +1,9 @@
 package dev.fencing.sql.lex;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 
 /** Finds the ends of strings, quoted names and comments. */
-record Quotes(Chars text, int limit, Dialect dialect) {
+record Quotes(String text, int limit, Dialect dialect) {
 
     /** The result for a quote that is never closed. */
     static final int UNCLOSED = -1;

@@ -1,6 +1,5 @@
 package dev.fencing.sql.lex;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
@@ -30,7 +29,7 @@ public final class Scanner {
                     + "(?!(?:AND|X?OR|IS|IN|NOT|R?LIKE|REGEXP|BETWEEN|DIV|MOD|WHERE|FROM|AS|THEN|ELSE|END|ORDER|LIMIT)\\b)\\w"
                     + "|[ \\t]{0,9}+(?:\\R|\\z)))");
 
-    private final Chars text;
+    private final String text;
     private final int limit;
     private final Dialect dialect;
     private Quotes quotes;
@@ -53,7 +52,7 @@ public final class Scanner {
     public int start;
     public int end;
 
-    public Scanner(Chars text, int from, int limit, Dialect dialect) {
+    public Scanner(String text, int from, int limit, Dialect dialect) {
         this.text = text;
         this.position = from;
         this.end = from;
@@ -156,11 +155,11 @@ public final class Scanner {
             } else if (!delimiter.isEmpty() && text.startsWith(delimiter, position)) {
                 return;
             } else if (c == '-' && at(1) == '-' && dashesBeginComment()) {
-                position = text.endOfLine(position, limit);
+                position = Characters.endOfLine(text, position, limit);
             } else if (c == '/' && at(1) == '/' && hasSlashComments(dialect)) {
-                position = text.endOfLine(position, limit);
+                position = Characters.endOfLine(text, position, limit);
             } else if (c == '#' && (hashBeginsComment || beginsStatement()) && !isPlaceholder()) {
-                position = text.endOfLine(position, limit);
+                position = Characters.endOfLine(text, position, limit);
             } else if (c == '/' && at(1) == '*') {
                 if (!blockComment()) {
                     return;

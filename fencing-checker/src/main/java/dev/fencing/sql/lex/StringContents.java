@@ -1,12 +1,11 @@
 package dev.fencing.sql.lex;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 
 /** Decodes strings and quoted names: removes the quotes and resolves escapes, keeping track of source positions. */
-public record StringContents(Chars text, Dialect dialect, StringContents.Sink sink) {
+public record StringContents(String text, Dialect dialect, StringContents.Sink sink) {
 
     /** Receives the parts of the decoded content in order. */
     interface Sink {
@@ -21,7 +20,7 @@ public record StringContents(Chars text, Dialect dialect, StringContents.Sink si
     /** Returns the content of a string token as SQL text, with each character mapped to its source position. */
     public static SqlText of(SqlText text, Token string, Dialect dialect) {
         SqlText.Builder content = SqlText.builder();
-        new StringContents(text.chars(), dialect, new Sink() {
+        new StringContents(text.text(), dialect, new Sink() {
                     @Override
                     public void plain(int from, int to) {
                         content.append(text.slice(from, to));
@@ -37,7 +36,7 @@ public record StringContents(Chars text, Dialect dialect, StringContents.Sink si
     }
 
     /** Returns the content of the string or quoted name between {@code start} and {@code end}. */
-    static String value(Chars text, int start, int end, Dialect dialect) {
+    static String value(String text, int start, int end, Dialect dialect) {
         StringBuilder content = new StringBuilder();
         new StringContents(text, dialect, new Sink() {
                     @Override

@@ -1,6 +1,5 @@
 package dev.fencing.sql.procedural;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
@@ -20,7 +19,7 @@ final class VariableParser {
 
     private final Tokens tokens;
     private final TokenCursor code;
-    private final Chars text;
+    private final String text;
     private final Set<String> parameters;
     private final boolean bareNames;
     private final Set<String> declared = new HashSet<>();
@@ -39,7 +38,7 @@ final class VariableParser {
     private VariableParser(TokenCursor code, Set<String> parameters, boolean bareNames) {
         this.tokens = code.tokens();
         this.code = code;
-        this.text = tokens.text().chars();
+        this.text = tokens.text().text();
         this.parameters = parameters;
         this.bareNames = bareNames;
         this.selected = new SelectInto(code);

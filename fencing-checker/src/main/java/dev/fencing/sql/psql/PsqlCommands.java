@@ -1,6 +1,6 @@
 package dev.fencing.sql.psql;
 
-import dev.fencing.sql.Chars;
+import dev.fencing.sql.lex.Characters;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,11 +10,11 @@ final class PsqlCommands {
     /** The command name that stands for text that may contain any command, such as an unclosed comment. */
     static final String ANY = "?";
 
-    private final Chars text;
+    private final String text;
     private final int limit;
     private final List<Command> commands = new ArrayList<>();
 
-    private PsqlCommands(Chars text, int limit) {
+    private PsqlCommands(String text, int limit) {
         this.text = text;
         this.limit = limit;
     }
@@ -47,7 +47,7 @@ final class PsqlCommands {
     }
 
     /** Returns whether any line starts with a meta-command, or any statement ends with {@code \gset}. */
-    static boolean areIn(Chars text) {
+    static boolean areIn(String text) {
         for (int at = text.indexOf('\\'); at >= 0; at = text.indexOf('\\', at + 1)) {
             boolean letter = at + 1 < text.length() && Character.isLetter(text.charAt(at + 1));
             if (letter && (text.startsWith("gset", at + 1) || beginsLine(text, at))) {
@@ -57,7 +57,7 @@ final class PsqlCommands {
         return false;
     }
 
-    private static boolean beginsLine(Chars text, int at) {
+    private static boolean beginsLine(String text, int at) {
         int before = at - 1;
         while (before >= 0 && (text.charAt(before) == ' ' || text.charAt(before) == '\t')) {
             before--;
@@ -66,7 +66,7 @@ final class PsqlCommands {
     }
 
     /** Returns the commands between two offsets in order, ignoring those in comments. */
-    static List<Command> between(Chars text, int from, int to) {
+    static List<Command> between(String text, int from, int to) {
         PsqlCommands parser = new PsqlCommands(text, to);
         parser.parse(from);
         return parser.commands;
@@ -78,7 +78,7 @@ final class PsqlCommands {
             if (text.charAt(i) == '\\') {
                 i = command(i + 1);
             } else if (text.startsWith("--", i)) {
-                i = text.endOfLine(i, limit);
+                i = Characters.endOfLine(text, i, limit);
             } else if (text.startsWith("/*", i)) {
                 i = afterComment(i);
             } else {

@@ -1,6 +1,5 @@
 package dev.fencing.sql.psql;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlText;
@@ -37,7 +36,7 @@ public final class PsqlVariables {
     private static final Set<String> AFTER_VALUES = Set.of("IS", "IN", "LIKE", "ILIKE", "BETWEEN", "COLLATE", "NOT");
 
     private final SqlText script;
-    private final Chars text;
+    private final String text;
     private final SqlText.Builder substituted = SqlText.builder();
     private final PsqlValues values = new PsqlValues();
     private final NavigableMap<Integer, String> unfilled = new TreeMap<>();
@@ -47,7 +46,7 @@ public final class PsqlVariables {
 
     private PsqlVariables(SqlText script) {
         this.script = script;
-        this.text = script.chars();
+        this.text = script.text();
     }
 
     /**
@@ -63,7 +62,7 @@ public final class PsqlVariables {
         boolean psql = dialect.clientCommands() == Dialect.ClientCommands.PSQL
                 || dialect.clientCommands() == Dialect.ClientCommands.ANY;
         Split split = Statements.read(script, dialect);
-        return psql && PsqlCommands.areIn(script.chars())
+        return psql && PsqlCommands.areIn(script.text())
                 ? new PsqlVariables(script).filledIn(split, dialect)
                 : new Filled(script, split, Collections.emptyNavigableMap());
     }

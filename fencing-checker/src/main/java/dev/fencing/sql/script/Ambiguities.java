@@ -1,6 +1,5 @@
 package dev.fencing.sql.script;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.lex.Scanner;
 import java.util.BitSet;
@@ -12,7 +11,7 @@ final class Ambiguities {
 
     private static final Pattern PARAMETER = Pattern.compile("#\\w{1,64}#");
 
-    private final Chars text;
+    private final String text;
     private final Dialect dialect;
     private final BitSet offsets = new BitSet();
     private Fit fit = Fit.GOOD;
@@ -20,7 +19,7 @@ final class Ambiguities {
     private boolean expectsName;
     private boolean afterFrom;
 
-    Ambiguities(Chars text, Dialect dialect) {
+    Ambiguities(String text, Dialect dialect) {
         this.text = text;
         this.dialect = dialect;
     }

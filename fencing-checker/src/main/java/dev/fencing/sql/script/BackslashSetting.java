@@ -1,6 +1,5 @@
 package dev.fencing.sql.script;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Reading;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +30,7 @@ final class BackslashSetting {
     }
 
     /** Returns the reading for the rest of the script, if the statement between the offsets changes it. */
-    Optional<Reading> after(Chars text, int from, int to) {
+    Optional<Reading> after(String text, int from, int to) {
         boolean before = escapes;
         if (to - from <= MAX_LENGTH) {
             if (initial.database().backslashEscapes()) {

@@ -86,7 +86,7 @@ public final class Batch {
             if (!each.dataOnly() && Lexer.exceeded(statement).isEmpty()) {
                 all.addAll(statement.list());
                 inserted = false;
-            } else if (!inserted && text.chars().regionMatches(true, start, INSERT, 0, INSERT.length())) {
+            } else if (!inserted && text.text().regionMatches(true, start, INSERT, 0, INSERT.length())) {
                 // Keep only the keyword of a skipped INSERT, because the statement may change LAST_INSERT_ID(). One
                 // keyword is enough for consecutive INSERTs.
                 all.add(new Token(TokenKind.WORD, start, start + INSERT.length(), INSERT));

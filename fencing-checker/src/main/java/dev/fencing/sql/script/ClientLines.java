@@ -1,6 +1,5 @@
 package dev.fencing.sql.script;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.TokenKind;
@@ -59,12 +58,12 @@ final class ClientLines {
     private static final Set<String> PSQL_SENDS =
             Set.of("g", "gx", "gset", "gexec", "gdesc", "watch", "crosstabview", "p", "r", "c", "connect");
 
-    private final Chars text;
+    private final String text;
     private final Dialect.ClientCommands kind;
     private final boolean splitsAtMarkers;
     private String delimiter = "";
 
-    ClientLines(Chars text, Dialect dialect) {
+    ClientLines(String text, Dialect dialect) {
         this.text = text;
         this.kind = dialect.clientCommands();
         this.splitsAtMarkers =
@@ -343,7 +342,7 @@ final class ClientLines {
     }
 
     private int endOfLine(int from) {
-        return text.endOfLine(from, text.length());
+        return Characters.endOfLine(text, from, text.length());
     }
 
     private int endOfWord(int from) {

@@ -1,6 +1,5 @@
 package dev.fencing.sql.script;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
@@ -34,7 +33,7 @@ public final class RowChunks {
             action.accept(statement);
             return;
         }
-        Chars text = whole.text().chars();
+        String text = whole.text().text();
         List<Token> head = Lexer.list(text, whole.start(), cuts.get(0), dialect);
         List<Token> tail = Lexer.list(text, cuts.get(cuts.size() - 1), whole.end(), dialect);
         for (int i = 1; i < cuts.size(); i++) {
@@ -67,7 +66,7 @@ public final class RowChunks {
      * chunk, and of the last row.
      */
     private static List<Integer> cuts(Tokens whole, Dialect dialect) {
-        Scanner at = new Scanner(whole.text().chars(), whole.start(), whole.end(), dialect);
+        Scanner at = new Scanner(whole.text().text(), whole.start(), whole.end(), dialect);
         List<Integer> cuts = new ArrayList<>();
         if (!at.next() || !(at.isWord("INSERT") || at.isWord("REPLACE"))) {
             return cuts;

@@ -1,6 +1,5 @@
 package dev.fencing.sql.script;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
@@ -11,7 +10,7 @@ import java.util.function.IntUnaryOperator;
 /** Finds the start and end of each statement in one pass over a script. */
 final class Splitter {
 
-    private final Chars text;
+    private final String text;
     private final Dialect dialect;
     private final Ambiguities ambiguities;
     private final Optional<BackslashSetting> backslashes;
@@ -32,7 +31,7 @@ final class Splitter {
     private boolean previousIsFrom;
 
     Splitter(SqlText source, Dialect dialect) {
-        this.text = source.chars();
+        this.text = source.text();
         this.ambiguities = new Ambiguities(text, dialect);
         this.backslashes =
                 dialect instanceof Reading reading ? Optional.of(new BackslashSetting(reading)) : Optional.empty();

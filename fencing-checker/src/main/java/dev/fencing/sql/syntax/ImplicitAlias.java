@@ -20,7 +20,7 @@ final class ImplicitAlias {
 
     /** Returns the alias of a table that has none, if it is the first table of a whole text that uses {@code this}. */
     static Optional<String> of(Tokens table) {
-        CharSequence text = table.text().chars();
+        String text = table.text().text();
         // The position is tested first, so that a long script is not searched for each of its tables.
         boolean isImplicit =
                 BEFORE_FIRST_TABLE.matcher(text).region(0, table.start()).matches()

@@ -130,7 +130,7 @@ public final class TokenCursor {
 
     /** Returns the token's first character in the source text, such as the prefix of a parameter. */
     public char firstCharacter(int i) {
-        return tokens.text().chars().charAt(list.get(i).start());
+        return tokens.text().text().charAt(list.get(i).start());
     }
 
     public String lowerCase(int i) {

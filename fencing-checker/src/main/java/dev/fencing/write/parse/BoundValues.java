@@ -72,7 +72,7 @@ record BoundValues(List<Optional<String>> values) {
 
     /** Whether the parameter is numbered like PostgreSQL's {@code $2}. All other parameters are bound in order. */
     private static boolean isNumbered(Tokens text, Token parameter) {
-        return text.text().chars().charAt(parameter.start()) == '$'
+        return text.text().text().charAt(parameter.start()) == '$'
                 && !parameter.value().isEmpty()
                 && parameter.value().length() < 6
                 && parameter.value().chars().allMatch(c -> c >= '0' && c <= '9');

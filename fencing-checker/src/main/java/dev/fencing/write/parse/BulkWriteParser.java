@@ -154,7 +154,7 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
      */
     void sqliteImport() {
         Tokens tokens = code.tokens();
-        String line = tokens.text().chars().substring(code.get(1).end(), tokens.end());
+        String line = tokens.text().text().substring(code.get(1).end(), tokens.end());
         String[] words = line.strip().split("\\s+", -1);
         Optional<TableName> table =
                 words.length < 2 ? Optional.empty() : TableName.parse(words[words.length - 1].replace("'", "\""));

@@ -1,6 +1,5 @@
 package dev.fencing.write.parse;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.script.Batch;
@@ -17,7 +16,7 @@ final class OracleSourceParser {
 
     static void parse(ParseContext context, Token source) {
         SqlText body = context.code().tokens().text().slice(source.start(), source.end());
-        Chars text = body.chars();
+        String text = body.text();
         int at = 0;
         while (at < text.length()) {
             char c = text.charAt(at);
@@ -46,7 +45,7 @@ final class OracleSourceParser {
         return to + 1;
     }
 
-    private static int endOfLiteral(Chars text, int open) {
+    private static int endOfLiteral(String text, int open) {
         int at = open + 1;
         while (at < text.length() && text.charAt(at) != text.charAt(open)) {
             at += text.charAt(at) == '\\' ? 2 : 1;
@@ -54,7 +53,7 @@ final class OracleSourceParser {
         return Math.min(at, text.length());
     }
 
-    private static int find(Chars text, String wanted, int from) {
+    private static int find(String text, String wanted, int from) {
         int at = text.indexOf(wanted, from);
         return at < 0 ? text.length() : at;
     }

@@ -1,6 +1,5 @@
 package dev.fencing.write.parse;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
@@ -29,7 +28,7 @@ final class ShellCommandParser {
         if (code.size() < 2 || code.isKind(0, TokenKind.STRING)) {
             return false;
         }
-        Chars text = code.tokens().text().chars();
+        String text = code.tokens().text().text();
         int start = code.get(0).start();
         return PREFIXES.stream().anyMatch(prefix -> text.regionMatches(true, start, prefix, 0, prefix.length()));
     }

@@ -421,6 +421,6 @@ final class StatementDispatcher {
      */
     private boolean isTextPlaceholder(int i) {
         return code.isKind(i, TokenKind.PARAMETER)
-                && code.tokens().text().chars().startsWith("${", code.get(i).start());
+                && code.tokens().text().text().startsWith("${", code.get(i).start());
     }
 }

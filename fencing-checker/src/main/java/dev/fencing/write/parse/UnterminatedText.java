@@ -77,7 +77,7 @@ final class UnterminatedText {
     }
 
     private static Matcher verbs(ParseContext context, int from, int to) {
-        return VERB.matcher(context.code().tokens().text().chars()).region(from, to);
+        return VERB.matcher(context.code().tokens().text().text()).region(from, to);
     }
 
     private static void add(ParseContext context, Matcher verbs) {

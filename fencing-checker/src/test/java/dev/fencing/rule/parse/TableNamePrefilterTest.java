@@ -2,7 +2,6 @@ package dev.fencing.rule.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.sql.Chars;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,13 +24,13 @@ class TableNamePrefilterTest {
                 "-- fencing:allow stock because it is empty"
             })
     void acceptsTextThatMayAffectADeclaredTable(String sql) {
-        assertThat(prefilter.mayBeRelevant(Chars.of(sql))).isTrue();
+        assertThat(prefilter.mayBeRelevant(sql)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "DELETE FROM inventory_log", "DELETE FROM old_inventory", "UPDATE stock SET n = :n"})
     void rejectsOtherText(String sql) {
-        assertThat(prefilter.mayBeRelevant(Chars.of(sql))).isFalse();
+        assertThat(prefilter.mayBeRelevant(sql)).isFalse();
     }
 
     @ParameterizedTest
@@ -41,8 +40,8 @@ class TableNamePrefilterTest {
                 "INSERT INTO stock VALUES (#{id,jdbcType=BIGINT},#{n})"
             })
     void aBoundValueOfMyBatisNamesNoTable(String sql) {
-        assertThat(prefilter.mayBeRelevant(Chars.of(sql), true)).isFalse();
-        assertThat(prefilter.mayBeRelevant(Chars.of(sql), false)).isTrue();
+        assertThat(prefilter.mayBeRelevant(sql, true)).isFalse();
+        assertThat(prefilter.mayBeRelevant(sql, false)).isTrue();
     }
 
     @ParameterizedTest
@@ -59,6 +58,6 @@ class TableNamePrefilterTest {
                 "#{statement}"
             })
     void otherPlaceholdersOfMyBatisMayNameOne(String sql) {
-        assertThat(prefilter.mayBeRelevant(Chars.of(sql), true)).isTrue();
+        assertThat(prefilter.mayBeRelevant(sql, true)).isTrue();
     }
 }

@@ -8,7 +8,6 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.result.Results;
-import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import java.util.List;
 import java.util.Locale;
@@ -62,7 +61,7 @@ public final class ForeignDeclarations {
         return Results.filter(result, each -> each.rule() != Rule.UnreadInput || !reported.contains(each.path()));
     }
 
-    private static Stream<Finding> in(String path, Chars text, Set<String> declared, FrontEnd frontEnd) {
+    private static Stream<Finding> in(String path, String text, Set<String> declared, FrontEnd frontEnd) {
         return DECLARATION
                 .matcher(text)
                 .results()
@@ -87,7 +86,7 @@ public final class ForeignDeclarations {
     }
 
     /** Returns the name in the annotation, else that in the class's {@code @Table}, else that of the class. */
-    private static Optional<String> table(Chars text, MatchResult annotation) {
+    private static Optional<String> table(String text, MatchResult annotation) {
         Matcher named = NAMED.matcher(text).region(annotation.end(), text.length());
         if (named.lookingAt()) {
             return Optional.of(named.group(1));

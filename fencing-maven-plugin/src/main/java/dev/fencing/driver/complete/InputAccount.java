@@ -14,7 +14,6 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlSource;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ final class InputAccount {
                     query.text().sourceOffset(0),
                     query.text().sourceOffset(query.text().length()),
                     "",
-                    LineComments.header(inputs.texts().getOrDefault(query.path(), Chars.of(""))),
+                    LineComments.header(inputs.texts().getOrDefault(query.path(), "")),
                     "This query writes an entity whose class was not found.",
                     "Add the folder of the entity's source to the checked files (in Maven, fencing.sources)."));
         }

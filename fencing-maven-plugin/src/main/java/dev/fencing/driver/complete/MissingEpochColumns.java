@@ -55,7 +55,7 @@ public final class MissingEpochColumns {
             if (counted.contains(name.toString()) && definitions.stream().noneMatch(Table::created)) {
                 Pattern ddl = Pattern.compile("(?i)table\\s[^(;]{0,200}?" + Pattern.quote(name.name()));
                 scripts.stream()
-                        .filter(script -> ddl.matcher(script.text().chars()).find())
+                        .filter(script -> ddl.matcher(script.text().text()).find())
                         .map(script -> schemas.computeIfAbsent(
                                 script, key -> checker.schemaAfter(List.of(new Migration(key.path(), List.of(key))))))
                         .forEach(schema -> definitions.addAll(schema.tables(name)));

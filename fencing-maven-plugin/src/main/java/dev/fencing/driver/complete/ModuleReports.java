@@ -22,7 +22,6 @@ import dev.fencing.rule.check.UnreadPartCheck;
 import dev.fencing.rule.parse.DialectChooser;
 import dev.fencing.rule.result.Results;
 import dev.fencing.source.JavaSources;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -46,7 +45,7 @@ public final class ModuleReports {
     private final LocalDate today;
 
     /** A path may lead through the files of any module. */
-    private final Map<String, Chars> texts = new HashMap<>();
+    private final Map<String, String> texts = new HashMap<>();
 
     public ModuleReports(Build build, Program program, LocalDate today) {
         this.build = build;

@@ -20,7 +20,6 @@ import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.result.Results;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
@@ -46,7 +45,7 @@ import java.util.stream.Collectors;
  * @param ofErrors the refused writes that are errors already, by their path and start
  */
 public record RefusedWrites(
-        CheckResult result, Map<String, Chars> texts, Map<String, NavigableMap<Integer, List<Refused>>> ofErrors) {
+        CheckResult result, Map<String, String> texts, Map<String, NavigableMap<Integer, List<Refused>>> ofErrors) {
 
     /**
      * Matches the scripts that run without being asked for: Flyway's callbacks, and seed data of Boot and Hibernate.
@@ -98,7 +97,7 @@ public record RefusedWrites(
                         Refused::path, Collectors.groupingBy(Refused::start, TreeMap::new, Collectors.toList())));
         refused.removeIf(isError);
 
-        Map<String, Chars> texts = new HashMap<>(inputs.texts());
+        Map<String, String> texts = new HashMap<>(inputs.texts());
         TestResources tests = new TestResources(config);
         tests.read()
                 .ifPresent(all -> installed(all, new GuardedRuns(all, declarations, List.of()), atStartup(all)).stream()
@@ -106,7 +105,7 @@ public record RefusedWrites(
                                 tests.contains(each.path()) && !inputs.texts().containsKey(each.path()))
                         .forEach(each -> {
                             refused.add(each);
-                            texts.put(each.path(), all.texts().getOrDefault(each.path(), Chars.of("")));
+                            texts.put(each.path(), all.texts().getOrDefault(each.path(), ""));
                         }));
         return new RefusedWrites(
                 new CheckResult(

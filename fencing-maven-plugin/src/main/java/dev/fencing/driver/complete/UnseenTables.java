@@ -3,7 +3,6 @@ package dev.fencing.driver.complete;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.Misspellings;
 import dev.fencing.driver.read.TableMentions;
-import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ final class UnseenTables {
             Predicate<TableName> exists,
             Declarations all,
             Set<TableName> fencedWrites,
-            Map<String, Chars> texts,
+            Map<String, String> texts,
             FrontEnd frontEnd) {
         List<String> said = new ArrayList<>();
         Collection<TableName> missing = TableMentions.unseen(declared.names(), texts).stream()

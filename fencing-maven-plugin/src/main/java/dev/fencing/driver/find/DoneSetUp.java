@@ -40,6 +40,6 @@ final class DoneSetUp {
         String name = LeaseTable.name(inputs.tools().leaseTable());
         Pattern table = Pattern.compile(name, Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
         return inputs.sql()
-                .anyMatch(script -> table.matcher(script.text().chars()).find());
+                .anyMatch(script -> table.matcher(script.text().text()).find());
     }
 }

@@ -28,7 +28,7 @@ record DrawnSteps(Protocols protocols, ProtocolView view, Map<LoadedModule, Chec
                 .filter(each -> each.rule() == Rule.UnfencedAcknowledgement || each.rule() == Rule.UnfencedClaim)
                 .filter(each -> each.table().orElse("").equals(table.name().toString()))
                 .forEach(each -> {
-                    CharSequence text = module.inputs().texts().get(each.path());
+                    String text = module.inputs().texts().get(each.path());
                     if (text != null) {
                         addFault(table, each, lines.computeIfAbsent(each.path(), path -> Lines.of(text)), steps);
                     }

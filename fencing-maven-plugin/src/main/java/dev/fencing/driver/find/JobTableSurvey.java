@@ -278,7 +278,7 @@ public final class JobTableSurvey {
         Pattern named = Pattern.compile(Pattern.quote(table.name()) + "|DROP\\s+INDEX", Pattern.CASE_INSENSITIVE);
         return group.stream()
                 .flatMap(module -> module.inputs().sql())
-                .filter(each -> named.matcher(each.text().chars()).find())
+                .filter(each -> named.matcher(each.text().text()).find())
                 .map(each -> ParsedScript.of(each, 0));
     }
 }

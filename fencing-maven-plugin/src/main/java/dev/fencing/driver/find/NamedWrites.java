@@ -15,7 +15,6 @@ import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.result.Results;
 import dev.fencing.schema.Definition;
 import dev.fencing.schema.SchemaChange;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.Declarations;
@@ -75,7 +74,7 @@ final class NamedWrites {
             for (WriteSite site : result.sites()) {
                 Finding finding = findings.get(key(site.path(), site.start(), site.table()));
                 boolean allowed = site.status() == WriteSite.Status.ALLOWED;
-                Chars text = module.inputs().texts().get(site.path());
+                String text = module.inputs().texts().get(site.path());
                 if ((finding != null || allowed)
                         && text != null
                         && text.length() <= LONGEST
@@ -168,7 +167,7 @@ final class NamedWrites {
             Name callee = pending.pop();
             Pattern word = Pattern.compile("(?i)\\b" + Pattern.quote(callee.text()) + "\\b");
             Predicate<SqlSource> mentions =
-                    source -> word.matcher(source.text().chars()).find();
+                    source -> word.matcher(source.text().text()).find();
             for (Inputs inputs : modules.stream().map(LoadedModule::inputs).toList()) {
                 inputs.statements().stream()
                         .filter(each -> each.variants().stream().anyMatch(mentions))

@@ -4,7 +4,6 @@ import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.driver.read.Program;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Lines;
-import dev.fencing.sql.Chars;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -35,9 +34,9 @@ final class ProtocolView {
         return lines.computeIfAbsent(path, key -> Lines.of(text(path))).line(kotlin.start(path, offset));
     }
 
-    private CharSequence text(String path) {
+    private String text(String path) {
         for (LoadedModule module : program.read()) {
-            Chars text = module.inputs().texts().get(path);
+            String text = module.inputs().texts().get(path);
             if (text != null) {
                 return text;
             }

@@ -6,7 +6,6 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.result.Results;
-import dev.fencing.sql.Chars;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -30,7 +29,7 @@ final class TemplateStatements {
      * Drops that warning if the template was checked and its group writes no protected table. Otherwise it stays,
      * because the bindings of a template are not checked.
      */
-    static CheckResult resolve(CheckResult result, Map<String, Chars> texts) {
+    static CheckResult resolve(CheckResult result, Map<String, String> texts) {
         Set<String> concerned = Stream.concat(
                         result.findings().stream().map(Finding::path),
                         result.sites().stream().map(WriteSite::path))
@@ -43,14 +42,14 @@ final class TemplateStatements {
     }
 
     /** Returns the path of the group, which Maven and Gradle keep among the resources. */
-    private static String group(Finding finding, Map<String, Chars> texts) {
+    private static String group(Finding finding, Map<String, String> texts) {
         String beside = finding.path().replaceFirst("\\.java$", "") + ".sql.stg";
         return texts.containsKey(beside) ? beside : beside.replace("src/main/java/", "src/main/resources/");
     }
 
-    private static boolean hasTemplate(Finding finding, Map<String, Chars> texts) {
-        Chars source = texts.get(finding.path());
-        Chars group = texts.get(group(finding, texts));
+    private static boolean hasTemplate(Finding finding, Map<String, String> texts) {
+        String source = texts.get(finding.path());
+        String group = texts.get(group(finding, texts));
         if (source == null || group == null) {
             return false;
         }

@@ -2,7 +2,6 @@ package dev.fencing.driver.read;
 
 import dev.fencing.input.file.Step;
 import dev.fencing.migration.LeaseTable;
-import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -57,7 +56,7 @@ public final class AllTables {
                 .collect(Collectors.toSet());
         for (LoadedModule module : build.inGroup(program.tableGroup())) {
             Step.textsOf(module.inputs().histories())
-                    .flatMap(each -> found(each.text().chars()))
+                    .flatMap(each -> found(each.text().text()))
                     .forEach(found -> {
                         names.add(name(found));
                         if (isDrop(found)) {
@@ -100,7 +99,7 @@ public final class AllTables {
                 List.of());
     }
 
-    private static Stream<MatchResult> found(Chars text) {
+    private static Stream<MatchResult> found(String text) {
         return Stream.concat(
                 NAMED.matcher(text).results(),
                 text.indexOf("org.jooq", 0) < 0

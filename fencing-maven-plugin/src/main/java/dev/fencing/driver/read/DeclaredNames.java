@@ -138,7 +138,7 @@ public final class DeclaredNames {
     private Set<String> words() {
         if (words == null) {
             words = inputs().flatMap(Inputs::sql)
-                    .flatMap(sql -> WORD.matcher(sql.text().chars()).results())
+                    .flatMap(sql -> WORD.matcher(sql.text().text()).results())
                     .map(word -> word.group().toLowerCase(Locale.ROOT))
                     .collect(Collectors.toSet());
         }
@@ -179,7 +179,7 @@ public final class DeclaredNames {
     private boolean isNamed(TableName table) {
         return !WORD.matcher(table.name()).matches()
                 || inputs().flatMap(Inputs::sql)
-                        .anyMatch(sql -> TableMentions.isInSql(table, sql.text().chars()))
+                        .anyMatch(sql -> TableMentions.isInSql(table, sql.text().text()))
                 || isCreated(table.name())
                 || inputs().flatMap(each -> each.texts().values().stream())
                         .anyMatch(text -> TableMentions.isInText(table, text));

@@ -3,7 +3,6 @@ package dev.fencing.driver.read;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.input.Inputs;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.sql.Chars;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -44,12 +43,12 @@ public record InputState(List<Object> options, Map<String, Integer> texts, List<
                         config.declaring().configured(),
                         config.declaring().unresolved()),
                 texts,
-                inputs.sql().map(each -> hash(each.text().chars())).toList(),
+                inputs.sql().map(each -> hash(each.text().text())).toList(),
                 Set.copyOf(config.declaring().others()));
     }
 
-    /** {@link Chars#hashCode} looks only at the beginning. */
-    private static int hash(Chars text) {
+    /** {@link String#hashCode} looks only at the beginning. */
+    private static int hash(String text) {
         int hash = 0;
         for (int i = 0; i < text.length(); i++) {
             hash = 31 * hash + text.charAt(i);

@@ -9,7 +9,6 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.source.KotlinCompilation;
 import dev.fencing.source.KotlinCompilation.Decompiled;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ public record KotlinFiles(
             if (result instanceof Decompiled done) {
                 decompiled.put(path, done);
                 sources.add(
-                        new TextFile(file, path, Chars.of(done.java()), OptionalInt.empty(), StandardCharsets.UTF_8));
+                        new TextFile(file, path, done.java(), OptionalInt.empty(), StandardCharsets.UTF_8));
             } else if (result instanceof KotlinCompilation.Unreadable not) {
                 unread.put(
                         path,
@@ -112,6 +111,6 @@ public record KotlinFiles(
                 .findFirst()
                 .map(each -> new UnreadPart(kind, path, 0, each.end(), each.content(), each.comments(), reason, remedy))
                 .orElseGet(
-                        () -> new UnreadPart(kind, path, 0, 0, "", LineComments.header(Chars.of("")), reason, remedy));
+                        () -> new UnreadPart(kind, path, 0, 0, "", LineComments.header(""), reason, remedy));
     }
 }

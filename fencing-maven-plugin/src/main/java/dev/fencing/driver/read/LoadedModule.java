@@ -12,7 +12,6 @@ import dev.fencing.input.file.Location;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Overrides;
 import dev.fencing.source.KotlinCompilation;
-import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.nio.file.Path;
@@ -84,8 +83,8 @@ public final class LoadedModule {
     }
 
     /** Returns the text of a source as its author sees it, which for Kotlin is not the one that is analysed. */
-    public Chars text(TextFile source) {
-        return inputs.texts().getOrDefault(source.path(), source.chars());
+    public String text(TextFile source) {
+        return inputs.texts().getOrDefault(source.path(), source.text());
     }
 
     public Set<String> sourcePaths() {
@@ -125,7 +124,7 @@ public final class LoadedModule {
 
     /** Whether any of its sources contains this text. */
     public boolean mentions(String text) {
-        return inputs.sources().stream().anyMatch(file -> file.chars().indexOf(text, 0) >= 0);
+        return inputs.sources().stream().anyMatch(file -> file.text().indexOf(text, 0) >= 0);
     }
 
     /** Returns the file of each top-level class, by package and file name. */
@@ -134,7 +133,7 @@ public final class LoadedModule {
             classes = new HashMap<>();
             for (TextFile file : inputs.sources()) {
                 if (!file.name().endsWith("-info.java")) {
-                    String in = PACKAGE.matcher(file.chars())
+                    String in = PACKAGE.matcher(file.text())
                             .results()
                             .findFirst()
                             .map(found -> found.group(1))

@@ -1,6 +1,5 @@
 package dev.fencing.driver.read;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
 import java.util.BitSet;
@@ -44,7 +43,7 @@ public final class TableMentions {
     private TableMentions() {}
 
     /** Returns the tables that no input mentions, sorted by name. */
-    public static Collection<TableName> unseen(Collection<TableName> tables, Map<String, Chars> texts) {
+    public static Collection<TableName> unseen(Collection<TableName> tables, Map<String, String> texts) {
         TreeSet<TableName> unseen = new TreeSet<>(Comparator.comparing(TableName::toString));
         // Only names that are a single word can be searched for.
         tables.stream().filter(table -> WORD.matcher(table.name()).matches()).forEach(unseen::add);
@@ -61,12 +60,12 @@ public final class TableMentions {
     }
 
     /** Whether SQL has a table's exact name as a word, outside the lines that are comments. */
-    static boolean isInSql(TableName table, Chars sql) {
+    static boolean isInSql(TableName table, String sql) {
         return occurs("(?i)\\b" + Pattern.quote(table.name()) + "\\b", sql);
     }
 
     /** The same for other text, where it must stand as a table does, be a whole value, or be a constant. */
-    static boolean isInText(TableName table, Chars text) {
+    static boolean isInText(TableName table, String text) {
         String name = Pattern.quote(table.name());
         String inStatement = "\\b(?:" + String.join("|", BEFORE_TABLE) + ")\\s++[\\w.\"`\\[\\]\\\\]*\\b" + name + "\\b";
         String asValue = "[\"'`.=:] ?" + name + "(?:[\"'`\\\\]|$)";
@@ -74,14 +73,14 @@ public final class TableMentions {
         return occurs("(?m)(?i:" + inStatement + "|" + asValue + ")|" + asConstant, withoutAnnotations(text));
     }
 
-    private static boolean occurs(String pattern, Chars text) {
+    private static boolean occurs(String pattern, String text) {
         return Pattern.compile(pattern)
                 .matcher(text)
                 .results()
                 .anyMatch(found -> !isInCommentLine(text, found.start()));
     }
 
-    private static boolean isInCommentLine(Chars text, int at) {
+    private static boolean isInCommentLine(String text, int at) {
         int start = at;
         while (start > 0 && text.charAt(start - 1) != '\n') {
             start--;
@@ -89,14 +88,14 @@ public final class TableMentions {
         return COMMENT.matcher(text).region(start, text.length()).lookingAt();
     }
 
-    private static Chars withoutAnnotations(Chars text) {
+    private static String withoutAnnotations(String text) {
         return text.indexOf('@') < 0 || ANNOTATIONS.stream().allMatch(name -> text.indexOf(name, 0) < 0)
                 ? text
-                : SqlText.of(text).replace(ANNOTATION, "").chars();
+                : SqlText.of(text).replace(ANNOTATION, "").text();
     }
 
     /** Returns the wanted words that occur in a text. Only a word of a wanted length is copied. */
-    private static Set<String> wordsIn(Chars text, Set<String> wanted, boolean inCode) {
+    private static Set<String> wordsIn(String text, Set<String> wanted, boolean inCode) {
         BitSet lengths = new BitSet();
         wanted.forEach(word -> lengths.set(word.length()));
         Set<String> found = new HashSet<>();
@@ -125,7 +124,7 @@ public final class TableMentions {
     }
 
     /** In code, a word is more likely a class or a variable, unless it looks like a table or stands where one does. */
-    private static boolean namesTable(Chars text, int start, int end) {
+    private static boolean namesTable(String text, int start, int end) {
         String word = text.substring(start, end);
         return word.contains("_")
                 || word.equals(word.toUpperCase(Locale.ROOT))
@@ -140,13 +139,13 @@ public final class TableMentions {
     }
 
     /** Returns the sorted names that the inputs use as tables, from which a correction is suggested. */
-    public static Set<String> tables(Map<String, Chars> texts) {
+    public static Set<String> tables(Map<String, String> texts) {
         return texts.values().parallelStream()
                 .flatMap(text -> tablesIn(withoutAnnotations(text)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Set<String> tablesIn(Chars text) {
+    private static Set<String> tablesIn(String text) {
         Set<String> tables = new HashSet<>();
         Matcher table = TABLE.matcher(text);
         int start = 0;
@@ -165,7 +164,7 @@ public final class TableMentions {
         return tables;
     }
 
-    private static boolean precedesTable(Chars text, int start, int end) {
+    private static boolean precedesTable(String text, int start, int end) {
         for (String word : BEFORE_TABLE) {
             if (word.length() == end - start && text.regionMatches(true, start, word, 0, word.length())) {
                 return true;

@@ -1,5 +1,6 @@
 package dev.fencing.driver.verdict;
 
+import dev.fencing.input.format.TextFile;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineEntry.Owner;
@@ -9,7 +10,6 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedSite;
 import dev.fencing.rule.WriteSite;
-import dev.fencing.sql.Chars;
 import dev.fencing.table.Declarations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -137,14 +137,14 @@ public final class BuildView implements SourceView {
                 path,
                 key -> new SourceMethods(
                         accepted.containsKey(key)
-                                ? accepted.get(key).get(0).lines().chars()
-                                : Chars.of(read(key))));
+                                ? accepted.get(key).get(0).lines().text()
+                                : read(key)));
     }
 
     private String read(String path) {
         Optional<Path> file = file(path).filter(Files::isRegularFile);
         try {
-            return file.isEmpty() ? "" : new String(Files.readAllBytes(file.get()), StandardCharsets.UTF_8);
+            return file.isEmpty() ? "" : TextFile.read(file.get(), path, StandardCharsets.UTF_8).text();
         } catch (IOException e) {
             throw new ConfigurationException(
                     "Cannot read " + path + ", which the baseline names: " + e.getMessage() + ".");

@@ -15,7 +15,6 @@ import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.parse.TableNamePrefilter;
 import dev.fencing.schema.Schema;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ public final class GuardedRuns {
         javaWrites.stream()
                 .filter(site -> step.javaFiles().contains(site.path())
                         && !MARKED_IN_JAVA
-                                .matcher(inputs.texts().getOrDefault(site.path(), Chars.of("")))
+                                .matcher(inputs.texts().getOrDefault(site.path(), ""))
                                 .find())
                 .forEach(session::run);
         return session;
@@ -123,7 +122,7 @@ public final class GuardedRuns {
         return parsed.computeIfAbsent(
                 source,
                 any -> Optional.of(source)
-                        .filter(each -> relevant.mayBeRelevant(each.text().chars()))
+                        .filter(each -> relevant.mayBeRelevant(each.text().text()))
                         .map(each -> ParsedScript.of(each, 0)));
     }
 

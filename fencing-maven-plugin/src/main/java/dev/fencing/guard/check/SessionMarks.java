@@ -40,7 +40,7 @@ final class SessionMarks {
 
     /** Applies the assignments between two offsets of a statement. */
     void read(Tokens statement, int from, int to) {
-        Matcher found = ASSIGNMENT.matcher(statement.text().chars()).region(from, to);
+        Matcher found = ASSIGNMENT.matcher(statement.text().text()).region(from, to);
         while (found.find()) {
             if (found.group("function") != null) {
                 set(found.group("function"), found.group("argument"), "true".equalsIgnoreCase(found.group("local")));

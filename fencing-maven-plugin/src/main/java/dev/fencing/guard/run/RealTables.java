@@ -9,7 +9,6 @@ import dev.fencing.input.names.RealName;
 import dev.fencing.input.names.RealNames;
 import dev.fencing.input.names.Resolution;
 import dev.fencing.migration.MigrationTarget;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Identifier;
 import dev.fencing.table.Spelling;
@@ -112,7 +111,7 @@ public record RealTables(RealNames names, Function<String, List<List<Step>>> sch
     }
 
     private static boolean isGenerated(SqlSource script) {
-        Chars text = script.text().chars();
+        String text = script.text().text();
         return MigrationTarget.withCurrentHeader(
                         text.substring(0, Math.min(text.length(), 2 * MigrationTarget.HEADER.length())))
                 .startsWith(MigrationTarget.HEADER);

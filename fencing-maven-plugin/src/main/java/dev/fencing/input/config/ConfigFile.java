@@ -7,7 +7,7 @@ import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.PropertiesFile;
-import dev.fencing.input.format.SyntaxException;
+import dev.fencing.xml.SyntaxException;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.YamlFile;
 import dev.fencing.rule.check.UnreadPart;

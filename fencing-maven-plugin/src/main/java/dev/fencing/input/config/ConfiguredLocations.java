@@ -35,7 +35,7 @@ public final class ConfiguredLocations {
             }
             for (Path folder : found) {
                 FileTree.of(new Location(folder, true), ledger).stream()
-                        .filter(file -> below.matches(ReportPath.of(folder, file) + "/"))
+                        .filter(file -> below.matches(ReportPath.of(folder, file)))
                         .forEach(files::add);
             }
         }

@@ -116,7 +116,7 @@ public final class InitScripts {
     private static String tokens(SqlText text, String separator, String skipped) {
         String tokens = atSeparator(separator, skipped);
         boolean isFound =
-                Pattern.compile(tokens).matcher(text.chars()).results().anyMatch(each -> each.start(1) >= 0);
+                Pattern.compile(tokens).matcher(text.text()).results().anyMatch(each -> each.start(1) >= 0);
         return isFound || separator.equals(WHOLE_SCRIPT) ? tokens : "(?s)" + LINE_ENDS + skipped;
     }
 
@@ -137,7 +137,7 @@ public final class InitScripts {
                         token -> Optional.ofNullable(token.group(1))
                                 .map(mark -> mark.equals(separator) ? ";" : ";" + mark)));
         return Stream.concat(Stream.of(text), split)
-                .filter(each -> CharSequence.compare(each.chars(), today.chars()) != 0);
+                .filter(each -> !each.text().equals(today.text()));
     }
 
     private static List<Path> usual(String kind, Settings settings, InputLedger ledger) {

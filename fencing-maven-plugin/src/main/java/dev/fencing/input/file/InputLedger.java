@@ -1,11 +1,10 @@
 package dev.fencing.input.file;
 
-import dev.fencing.input.format.SyntaxException;
+import dev.fencing.xml.SyntaxException;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.XmlEntities;
-import dev.fencing.input.format.XmlFile;
+import dev.fencing.xml.XmlFile;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.xml.XmlComments;
 import dev.fencing.xml.XmlNode;
@@ -162,8 +161,8 @@ public final class InputLedger {
     public void unparsed(TextFile file, int from, SyntaxException error) {
         unread(Region.of(
                         file,
-                        Math.min(from, file.chars().length()),
-                        file.chars().length())
+                        Math.min(from, file.text().length()),
+                        file.text().length())
                 .unread(
                         UnreadPart.Kind.UNKNOWN,
                         "This file cannot be parsed: "
@@ -245,7 +244,7 @@ public final class InputLedger {
     }
 
     /** Returns the text of each loaded file by its path. */
-    public Map<String, Chars> texts() {
-        return loaded.values().stream().collect(Collectors.toMap(TextFile::path, TextFile::chars));
+    public Map<String, String> texts() {
+        return loaded.values().stream().collect(Collectors.toMap(TextFile::path, TextFile::text));
     }
 }

@@ -14,12 +14,12 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
 
     /** Returns a region for the whole file, with any {@code fencing:allow-file} comments at the top of the file. */
     public static Region of(TextFile file) {
-        return of(file, 0, file.chars().length());
+        return of(file, 0, file.text().length());
     }
 
     /** The same for a part of the file. */
     public static Region of(TextFile file, int start, int end) {
-        return new Region(file, start, end, LineComments.header(file.chars()));
+        return new Region(file, start, end, LineComments.header(file.text()));
     }
 
     /**
@@ -27,26 +27,26 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
      * directly above that line, and the file's {@code fencing:allow-file} comments.
      */
     public static Region line(TextFile file, int start, String commentMark) {
-        int end = file.chars().indexOf('\n', start);
+        int end = file.text().indexOf('\n', start);
         return new Region(
                 file,
                 start,
-                end < 0 ? file.chars().length() : end,
+                end < 0 ? file.text().length() : end,
                 SqlText.concat(
-                        LineComments.header(file.chars()), LineComments.before(file.chars(), start, commentMark)));
+                        LineComments.header(file.text()), LineComments.before(file.text(), start, commentMark)));
     }
 
     /** Returns an {@link UnreadPart} which reports that the text of this region could not be analysed. */
     public UnreadPart unread(UnreadPart.Kind kind, String reason, String remedy) {
         return unread(
-                kind, file.chars().subSequence(start, Math.min(end, file.chars().length())), reason, remedy);
+                kind, file.text().substring(start, Math.min(end, file.text().length())), reason, remedy);
     }
 
     /**
      * Returns an {@link UnreadPart} that is reported at this region. {@code content} is the text that was not analysed,
      * for cases where that differs from the region's own text.
      */
-    public UnreadPart unread(UnreadPart.Kind kind, CharSequence content, String reason, String remedy) {
+    public UnreadPart unread(UnreadPart.Kind kind, String content, String reason, String remedy) {
         return new UnreadPart(kind, file.path(), start, end, content, comments, reason, remedy);
     }
 

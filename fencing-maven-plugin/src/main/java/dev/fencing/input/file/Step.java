@@ -1,7 +1,6 @@
 package dev.fencing.input.file;
 
 import dev.fencing.rule.Migration;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +31,7 @@ public record Step(
 
     private record Key(String name, Migration.Timing timing, List<Script> scripts) {}
 
-    private record Script(String path, Chars text) {}
+    private record Script(String path, String text) {}
 
     /**
      * Why an existing database can run a migration before some that stand before it, which were added later.
@@ -96,7 +95,7 @@ public record Step(
 
     private Key key() {
         List<Script> scripts = Stream.concat(texts.stream(), undoing.stream())
-                .map(source -> new Script(source.path(), source.text().chars()))
+                .map(source -> new Script(source.path(), source.text().text()))
                 .toList();
         return new Key(name, timing, scripts);
     }

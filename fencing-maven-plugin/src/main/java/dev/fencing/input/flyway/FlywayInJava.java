@@ -77,13 +77,13 @@ final class FlywayInJava {
     }
 
     private Stream<TextFile> mentioning(String word) {
-        return sources.stream().filter(file -> file.chars().indexOf(word, 0) >= 0);
+        return sources.stream().filter(file -> file.text().indexOf(word, 0) >= 0);
     }
 
     /** Returns a source without its comments. */
     private String code(TextFile file) {
         return code.computeIfAbsent(
-                file.path(), any -> STRING_OR_COMMENT.matcher(file.chars()).replaceAll("$1 "));
+                file.path(), any -> STRING_OR_COMMENT.matcher(file.text()).replaceAll("$1 "));
     }
 
     static String className(TextFile file) {

@@ -13,7 +13,6 @@ import dev.fencing.input.format.PropertiesFile;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.script.CodeStrings;
 import dev.fencing.rule.Migration;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import java.nio.file.Files;
@@ -191,11 +190,11 @@ public final class FlywayReader {
      * callback. There are several results if Flyway configurations give the file's placeholders different values.
      */
     public List<SqlSource> callback(TextFile file) {
-        Set<Chars> seen = new HashSet<>();
+        Set<String> seen = new HashSet<>();
         return CALLBACK.matcher(file.name()).matches()
                 ? locations.keySet().stream()
                         .map(config -> source(config, file))
-                        .filter(source -> seen.add(source.text().chars()))
+                        .filter(source -> seen.add(source.text().text()))
                         .toList()
                 : List.of();
     }
@@ -252,7 +251,7 @@ public final class FlywayReader {
         TextFile file =
                 ledger.load(discovered.file(), setting.apply("encoding")).orElse(discovered);
         ledger.analysed(file);
-        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.chars()));
+        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.text()));
         if (!setting.apply("placeholderReplacement").orElse("true").equalsIgnoreCase("false")) {
             text = config.replacePlaceholders(text);
         }

@@ -16,10 +16,10 @@ final class FilterTokens {
     private FilterTokens() {}
 
     static SqlText hide(SqlText file) {
-        return file.chars().indexOf('@') < 0 ? file : file.replace(OPENING, AT_SIGN_SUBSTITUTE);
+        return file.text().indexOf('@') < 0 ? file : file.replace(OPENING, AT_SIGN_SUBSTITUTE);
     }
 
     static SqlText restore(SqlText value) {
-        return value.chars().indexOf(AT_SIGN_SUBSTITUTE, 0) < 0 ? value : value.replace(HIDDEN, "@");
+        return value.text().indexOf(AT_SIGN_SUBSTITUTE, 0) < 0 ? value : value.replace(HIDDEN, "@");
     }
 }

@@ -1,6 +1,5 @@
 package dev.fencing.input.format;
 
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.PrefixedPattern;
 import dev.fencing.sql.SqlText;
 import java.util.regex.Matcher;
@@ -31,10 +30,10 @@ public final class LineComments {
      * Returns the {@code fencing:allow-file} comments near the top of a file as SQL comments. They may be written in
      * any common comment syntax.
      */
-    public static SqlText header(CharSequence text) {
+    public static SqlText header(String text) {
         SqlText.Builder comments = SqlText.builder();
         String head =
-                text.subSequence(0, Math.min(text.length(), HEADER_CHARACTERS)).toString();
+                text.substring(0, Math.min(text.length(), HEADER_CHARACTERS)).toString();
         if (!DIRECTIVE.occursIn(head)) {
             return comments.build();
         }
@@ -56,8 +55,7 @@ public final class LineComments {
      *
      * @param mark the characters that start a comment, such as {@code #}
      */
-    public static SqlText before(CharSequence source, int at, String mark) {
-        Chars text = Chars.of(source);
+    public static SqlText before(String text, int at, String mark) {
         SqlText.Builder comments = SqlText.builder();
         int line = 0;
         for (int i = 0; i < MAX_HEADER_LINES && isComment(text, line, mark); i++) {
@@ -80,7 +78,7 @@ public final class LineComments {
         return comments.build();
     }
 
-    private static void add(SqlText.Builder comments, Chars text, int line, String mark) {
+    private static void add(SqlText.Builder comments, String text, int line, String mark) {
         int start = text.indexOf(mark, line);
         int end = next(text, line);
         String body = text.substring(start + mark.length(), end)
@@ -90,7 +88,7 @@ public final class LineComments {
         comments.appendAt("/* ", start).append(body, start + mark.length()).appendAt(" */\n", end - 1);
     }
 
-    private static boolean isComment(Chars text, int line, String mark) {
+    private static boolean isComment(String text, int line, String mark) {
         int at = line;
         while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
             at++;
@@ -98,11 +96,11 @@ public final class LineComments {
         return text.startsWith(mark, at);
     }
 
-    private static int start(Chars text, int at) {
+    private static int start(String text, int at) {
         return at == 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
     }
 
-    private static int next(Chars text, int line) {
+    private static int next(String text, int line) {
         int end = text.indexOf('\n', line);
         return end < 0 ? text.length() : end + 1;
     }

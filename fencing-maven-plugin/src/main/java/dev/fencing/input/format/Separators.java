@@ -23,13 +23,13 @@ public final class Separators {
      * @param tokens matches a separator as its first group, and otherwise what the tool skips
      */
     public static SqlText withSemicolons(SqlText text, String tokens) {
-        Matcher token = Pattern.compile("(?s)" + tokens + "|#").matcher(text.chars());
+        Matcher token = Pattern.compile("(?s)" + tokens + "|#").matcher(text.text());
         SqlText.Builder result = SqlText.builder();
         int from = 0;
         boolean hasHash = false;
         while (token.find()) {
             if (token.start(1) < 0) {
-                hasHash |= text.chars().charAt(token.start()) == '#';
+                hasHash |= text.text().charAt(token.start()) == '#';
             } else if (hasHash || !token.group().equals(";")) {
                 // Neither tool knows MySQL's # comments, so such a comment ends with its statement.
                 String end = (hasHash ? "\n;" : ";") + (token.group().endsWith("\n") ? "\n" : "");

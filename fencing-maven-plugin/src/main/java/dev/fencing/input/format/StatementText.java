@@ -28,7 +28,7 @@ public final class StatementText {
     /**
      * Whether a text contains a keyword such as {@code UPDATE} or {@code DELETE}. This cheap test rules out most texts.
      */
-    public static boolean mayWrite(CharSequence text) {
+    public static boolean mayWrite(String text) {
         return VERB.occursIn(text);
     }
 

@@ -72,7 +72,7 @@ public final class TemplateGroup {
      * Whether the text of a {@code .stg} file defines a template with this name that starts with {@code UPDATE},
      * {@code DELETE FROM} or {@code INSERT INTO}.
      */
-    public static boolean definesWrite(CharSequence text, String name) {
+    public static boolean definesWrite(String text, String name) {
         Matcher template = TEMPLATE.matcher(text);
         while (template.find()) {
             if (template.group(1).equals(name)) {

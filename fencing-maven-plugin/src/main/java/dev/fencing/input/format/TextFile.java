@@ -1,56 +1,29 @@
 package dev.fencing.input.format;
 
-import dev.fencing.sql.Chars;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.UnsupportedEncodingException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.XmlStreamReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file and its text, without a byte order mark.
  *
  * @param path the path in reports: relative to the project, with forward slashes
- * @param chars its text, with U+FFFD for undecodable bytes
+ * @param text its text, with U+FFFD for undecodable bytes
  * @param malformed the position of the first such byte in the text
  */
-public record TextFile(Path file, String path, Chars chars, OptionalInt malformed, Charset encoding) {
-
-    private static final Pattern XML_ENCODING =
-            Pattern.compile("<\\?xml[^>]*\\sencoding\\s*=\\s*[\"']([A-Za-z][A-Za-z0-9._-]*)");
+public record TextFile(Path file, String path, String text, OptionalInt malformed, Charset encoding) {
 
     private static final long MAX_BYTES = 256L * 1_048_576;
-
-    /** Returns the text as a string. This copies a large file to the heap: prefer {@link #chars()} for SQL. */
-    public String text() {
-        return chars.toString();
-    }
-
-    /** Returns a reader over the text, without copying it. */
-    public Reader reader() {
-        CharBuffer rest = CharBuffer.wrap(chars);
-        return new Reader() {
-            @Override
-            public int read(char[] into, int offset, int length) {
-                int count = Math.min(length, rest.remaining());
-                rest.get(into, offset, count);
-                return count == 0 && length > 0 ? -1 : count;
-            }
-
-            @Override
-            public void close() {}
-        };
-    }
 
     /** Returns the file name without its folders. */
     public String name() {
@@ -71,55 +44,66 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
         return path.contains("/") ? path.substring(0, path.lastIndexOf('/')) : "";
     }
 
+    /** Returns the line of an offset, counted from 1. */
+    public long line(int offset) {
+        return 1
+                + text.chars().limit(Math.max(0, offset)).filter(c -> c == '\n').count();
+    }
+
     /**
-     * Reads a file. A byte order mark overrides {@code encoding}.
+     * Reads a file. A byte order mark overrides the configured encoding, and so does the declaration of an XML file.
      *
      * @throws IOException if the file cannot be read
      */
-    public static TextFile read(Path file, String path, Charset encoding) throws IOException {
+    public static TextFile read(Path file, String path, Charset configured) throws IOException {
         if (Files.size(file) > MAX_BYTES) {
             throw new IOException("it is larger than " + MAX_BYTES / 1_048_576 + " MB, the limit for one file");
         }
-        try (FileChannel channel = FileChannel.open(file)) {
-            ByteBuffer bytes = ByteBuffer.allocate(200);
-            channel.read(bytes);
-            // ISO 8859-1 gives each byte the character of the same number.
-            String head = new String(bytes.array(), 0, bytes.position(), StandardCharsets.ISO_8859_1);
-            if (head.startsWith("\u00EF\u00BB\u00BF")) {
-                return decode(file, path, channel.position(3), StandardCharsets.UTF_8);
-            }
-            if (head.startsWith("\u00FF\u00FE")) {
-                return decode(file, path, channel.position(2), StandardCharsets.UTF_16LE);
-            }
-            if (head.startsWith("\u00FE\u00FF")) {
-                return decode(file, path, channel.position(2), StandardCharsets.UTF_16BE);
-            }
-            return decode(
-                    file,
-                    path,
-                    channel.position(0),
-                    declaredEncoding(path, head).orElse(encoding));
+        byte[] bytes = Files.readAllBytes(file);
+        ByteOrderMark mark = byteOrderMark(bytes);
+        if (mark != null) {
+            return decode(file, path, bytes, mark.length(), Charset.forName(mark.getCharsetName()));
+        }
+        return decode(file, path, bytes, 0, extension(path).equals("xml") ? ofXml(bytes, configured) : configured);
+    }
+
+    private static @Nullable ByteOrderMark byteOrderMark(byte[] bytes) throws IOException {
+        try (BOMInputStream in = BOMInputStream.builder()
+                .setByteArray(bytes)
+                .setByteOrderMarks(
+                        ByteOrderMark.UTF_8,
+                        ByteOrderMark.UTF_16LE,
+                        ByteOrderMark.UTF_16BE,
+                        ByteOrderMark.UTF_32LE,
+                        ByteOrderMark.UTF_32BE)
+                .get()) {
+            return in.getBOM();
         }
     }
 
-    /**
-     * Returns the encoding that an XML file declares in {@code <?xml … encoding="…"?>}, or empty if it declares none or
-     * Java does not support it.
-     */
-    private static Optional<Charset> declaredEncoding(String path, String head) {
-        if (!extension(path).equals("xml")) {
-            return Optional.empty();
-        }
-        Matcher encoding = XML_ENCODING.matcher(head);
-        try {
-            return encoding.lookingAt() ? Optional.of(Charset.forName(encoding.group(1))) : Optional.empty();
-        } catch (UnsupportedCharsetException unknown) {
-            return Optional.empty();
+    private static Charset ofXml(byte[] bytes, Charset configured) throws IOException {
+        try (XmlStreamReader in = XmlStreamReader.builder()
+                .setByteArray(bytes)
+                .setCharset(configured)
+                .get()) {
+            return Charset.forName(in.getEncoding());
+        } catch (UnsupportedEncodingException unknown) {
+            throw new IOException("its encoding " + unknown.getMessage() + " is unknown", unknown);
         }
     }
 
-    private static TextFile decode(Path file, String path, FileChannel bytes, Charset encoding) throws IOException {
-        Decoded decoded = Decoded.of(bytes, encoding);
-        return new TextFile(file, path, decoded.text(), decoded.malformed(), encoding);
+    private static TextFile decode(Path file, String path, byte[] bytes, int start, Charset encoding) {
+        String text = new String(bytes, start, bytes.length - start, encoding);
+        OptionalInt malformed = OptionalInt.empty();
+        // The file itself may contain this character.
+        if (text.indexOf('\uFFFD') >= 0) {
+            CharBuffer decoded = CharBuffer.allocate(text.length());
+            if (encoding.newDecoder()
+                    .decode(ByteBuffer.wrap(bytes).position(start), decoded, true)
+                    .isError()) {
+                malformed = OptionalInt.of(decoded.position());
+            }
+        }
+        return new TextFile(file, path, text, malformed, encoding);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.input.format;
 
+import dev.fencing.xml.SyntaxException;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -203,7 +203,7 @@ final class ChangeSetReader {
                             set,
                             change,
                             file,
-                            ledger.project().filter(file.file(), SqlText.of(file.chars())),
+                            ledger.project().filter(file.file(), SqlText.of(file.text())),
                             EMPTY,
                             EMPTY))
                     .orElse(List.of());
@@ -245,7 +245,7 @@ final class ChangeSetReader {
                 chosen,
                 () -> Delimiters.formerParts(text, delimiter, parts, chosen)
                         .map(part -> new SqlSource(file.path(), part, chosen)));
-        SqlText header = LineComments.before(text.chars(), 0, "--").within(text);
+        SqlText header = LineComments.before(text.text(), 0, "--").within(text);
         List<SqlSource> sources = new ArrayList<>();
         for (SqlText part : parts) {
             sources.add(new SqlSource(

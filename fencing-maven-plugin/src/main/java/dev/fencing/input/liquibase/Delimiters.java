@@ -74,9 +74,9 @@ final class Delimiters {
 
     private static List<SqlText> split(SqlText text, String end, String skipped) {
         if (end.isEmpty()) {
-            return text.chars().isBlank() ? List.of() : List.of(text);
+            return text.text().isBlank() ? List.of() : List.of(text);
         }
-        Matcher token = Pattern.compile("(?ims)(" + end + ")|" + skipped).matcher(text.chars());
+        Matcher token = Pattern.compile("(?ims)(" + end + ")|" + skipped).matcher(text.text());
         List<SqlText> parts = new ArrayList<>();
         int from = 0;
         while (token.find()) {
@@ -86,6 +86,6 @@ final class Delimiters {
             }
         }
         parts.add(text.slice(from, text.length()));
-        return parts.stream().filter(part -> !part.chars().isBlank()).toList();
+        return parts.stream().filter(part -> !part.text().isBlank()).toList();
     }
 }

@@ -3,7 +3,6 @@ package dev.fencing.input.liquibase;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,19 +45,19 @@ public final class FormattedSql {
      */
     private SqlText.Builder pending = SqlText.builder();
 
-    private FormattedSql(Chars text) {
+    private FormattedSql(String text) {
         this.whole = SqlText.of(text);
     }
 
     /** Whether a file starts with the {@code --liquibase formatted sql} header. */
-    public static boolean hasHeader(Chars text) {
+    public static boolean hasHeader(String text) {
         return HEADER.matcher(text).lookingAt();
     }
 
     static DocumentNode read(TextFile file, InputLedger ledger) {
-        FormattedSql reader = new FormattedSql(file.chars());
+        FormattedSql reader = new FormattedSql(file.text());
         Map<String, SqlText> attributes = new HashMap<>();
-        Matcher header = HEADER.matcher(file.chars());
+        Matcher header = HEADER.matcher(file.text());
         if (header.lookingAt()) {
             Optional.ofNullable(attributes(reader.whole.slice(0, header.end())).get("logicalFilePath"))
                     .ifPresent(path -> attributes.put("logicalFilePath", path));
@@ -86,10 +85,10 @@ public final class FormattedSql {
     private void lines(TextFile file, InputLedger ledger) {
         int ignored = 0;
         boolean inRollback = false;
-        Matcher lines = LINE.matcher(whole.chars());
+        Matcher lines = LINE.matcher(whole.text());
         while (lines.find()) {
             SqlText line = whole.slice(lines.start(), lines.end());
-            Matcher ignore = IGNORE_LINES.matcher(line.chars());
+            Matcher ignore = IGNORE_LINES.matcher(line.text());
             String count = ignore.matches() ? ignore.group(1).toLowerCase(Locale.ROOT) : "";
             if (ignored > 0 || count.equals("end")) {
                 ignored = count.equals("end") ? 0 : ignored - 1;
@@ -100,13 +99,13 @@ public final class FormattedSql {
                 inRollback = !line.text().stripTrailing().endsWith("*/");
                 current.rollback.append(
                         inRollback ? line : line.slice(0, line.text().lastIndexOf("*/")));
-            } else if (ROLLBACK_BLOCK.matcher(line.chars()).matches()) {
+            } else if (ROLLBACK_BLOCK.matcher(line.text()).matches()) {
                 inRollback = true;
                 current.undo(EMPTY);
-            } else if (ALLOWANCE.matcher(line.chars()).lookingAt()) {
+            } else if (ALLOWANCE.matcher(line.text()).lookingAt()) {
                 pending.append(line);
             } else if (current.isPreamble()
-                    && FILE_ALLOWANCE.matcher(line.chars()).lookingAt()) {
+                    && FILE_ALLOWANCE.matcher(line.text()).lookingAt()) {
                 fileComments.append(line);
             } else if (!directive(line)) {
                 current.body.append(takePending()).append(line);
@@ -126,7 +125,7 @@ public final class FormattedSql {
      * An ordinary comment such as {@code -- include all rows} is not a directive.
      */
     private boolean directive(SqlText line) {
-        Matcher directive = DIRECTIVE.matcher(line.chars());
+        Matcher directive = DIRECTIVE.matcher(line.text());
         if (!directive.matches()) {
             return false;
         }
@@ -210,7 +209,7 @@ public final class FormattedSql {
 
     private static Map<String, SqlText> attributes(SqlText line) {
         Map<String, SqlText> attributes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        Matcher attribute = ATTRIBUTE.matcher(line.chars());
+        Matcher attribute = ATTRIBUTE.matcher(line.text());
         while (attribute.find()) {
             // Liquibase runs a changeSet with a space or a quote after "ignore:".
             if (!attribute.group().matches("(?is)ignore:\\W.*")) {

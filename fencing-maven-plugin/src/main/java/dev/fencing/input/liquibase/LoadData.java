@@ -11,6 +11,7 @@ import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ final class LoadData {
         Map<String, String> values = new LinkedHashMap<>();
         if (csv.isPresent()) {
             try {
-                values.putAll(columns(change, csv.get().reader()));
+                values.putAll(columns(change, new StringReader(csv.get().text())));
             } catch (IOException e) {
                 unread.accept(Region.of(csv.get())
                         .unread(

@@ -22,7 +22,7 @@ public enum ObjectQuoting {
     public static Optional<ObjectQuoting> in(SqlText sql) {
         return Stream.of(values())
                 .filter(each -> sql.length() > each.comment().length()
-                        && sql.chars()
+                        && sql.text()
                                 .substring(sql.length() - each.comment().length(), sql.length())
                                 .equals(each.comment()))
                 .findFirst();

@@ -116,7 +116,7 @@ final class OldChangeSets {
     }
 
     private boolean readList(Generated generated, TextFile file, int place) {
-        Matcher line = LINE.matcher(file.chars());
+        Matcher line = LINE.matcher(file.text());
         while (line.find()) {
             if (Integer.parseInt(line.group(1)) == generated.number()) {
                 lists.put(generated, place);

@@ -54,7 +54,7 @@ final class SqlChanges {
                         child.name().isEmpty() || BODY_KEY.matcher(child.name()).matches())
                 .forEach(child -> parts.add(body(child)));
         return parts.stream()
-                .filter(part -> !part.chars().isBlank())
+                .filter(part -> !part.text().isBlank())
                 .reduce((first, next) -> SqlText.builder()
                         .append(first)
                         .appendAt("\n;", next.sourceOffset(0))
@@ -70,7 +70,7 @@ final class SqlChanges {
     static SqlText statement(DocumentNode change, SqlText body) {
         if (!change.name().equals("createView")
                 || change.is("fullDefinition")
-                || CREATE.matcher(body.chars()).lookingAt()) {
+                || CREATE.matcher(body.text()).lookingAt()) {
             return body;
         }
         int start = change.value("path").isPresent() ? 0 : change.start();

@@ -29,7 +29,7 @@ public final class MapperTemplates {
      * the interface is a class of the sources.
      */
     public static boolean isOne(TextFile file) {
-        Matcher namespace = NAMESPACE.find(file.chars(), 0).orElse(null);
+        Matcher namespace = NAMESPACE.find(file.text(), 0).orElse(null);
         if (namespace == null) {
             return false;
         }

@@ -115,14 +115,14 @@ final class CreatedNames {
                 int gap = next == 0
                         ? 0
                         : script.statements().get(next - 1).tokens().end();
-                USE.matcher(script.text().chars())
+                USE.matcher(script.text().text())
                         .region(Math.min(gap, statement.start()), statement.start())
                         .results()
                         .filter(use -> use.group(1) != null
                                 && script.dialect().clientCommands() != Dialect.ClientCommands.SQLCMD)
                         .forEach(use -> switchSchema(use.group(1)));
                 Matcher set =
-                        CURRENT_SCHEMA.matcher(statement.text().chars()).region(statement.start(), statement.end());
+                        CURRENT_SCHEMA.matcher(statement.text().text()).region(statement.start(), statement.end());
                 if (set.lookingAt()) {
                     switchSchema(set.group(1));
                 }
@@ -264,7 +264,7 @@ final class CreatedNames {
         }
         Token token = at.get(index);
         // H2 accepts MySQL's backticks, and treats the name as if it had none.
-        boolean ignored = dialect.equals("h2") && at.text().chars().charAt(token.start()) == '`';
+        boolean ignored = dialect.equals("h2") && at.text().text().charAt(token.start()) == '`';
         return new Identifier(
                 token.value(),
                 (token.kind() != TokenKind.WORD && !ignored)

@@ -3,7 +3,6 @@ package dev.fencing.input.names;
 import dev.fencing.input.config.ConfigSources;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.InputLedger;
-import dev.fencing.sql.Chars;
 import dev.fencing.table.Identifier;
 import dev.fencing.table.Naming;
 import java.nio.file.Files;
@@ -51,7 +50,7 @@ public record NameSettings(
         Optional<String> applicationSchema,
         List<String> unreadable,
         List<String> warnings,
-        Map<String, Chars> originals) {
+        Map<String, String> originals) {
 
     /** Hibernate's settings in {@code persistence.xml}, {@code hibernate.cfg.xml} and {@code hibernate.properties}. */
     private static final Pattern HIBERNATE = Pattern.compile(

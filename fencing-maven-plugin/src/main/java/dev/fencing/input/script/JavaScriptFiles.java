@@ -41,13 +41,13 @@ public final class JavaScriptFiles {
         return hasExtension(file.extension())
                 && (SERVED.stream().anyMatch(path::contains)
                         || BUNDLE.matcher(path).find())
-                && !DRIVER.occursIn(file.chars());
+                && !DRIVER.occursIn(file.text());
     }
 
     /** Returns the text without the comments that can be recognised without parsing it. */
     public static String code(TextFile file) {
         // Unlike toString, this leaves no copy in the file.
-        String text = file.chars().substring(0, file.chars().length());
+        String text = file.text().substring(0, file.text().length());
         Matcher comment = COMMENT.matcher(text).useTransparentBounds(true).useAnchoringBounds(false);
         List<String> code = new ArrayList<>();
         int kept = 0;

@@ -8,7 +8,6 @@ import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlText;
 import java.nio.file.Files;
@@ -51,10 +50,10 @@ public final class ScriptIncludes {
      */
     public List<Path> inSql(TextFile file, SqlText sql) {
         List<Path> found = new ArrayList<>();
-        Matcher command = COMMAND.matcher(sql.chars());
+        Matcher command = COMMAND.matcher(sql.text());
         // Matching only at the start of each line is much faster than Matcher.find() over the whole text.
-        for (int line = 0; line < sql.length(); line = nextLine(sql.chars(), line)) {
-            if (!mayBeCommand(sql.chars(), line)
+        for (int line = 0; line < sql.length(); line = nextLine(sql.text(), line)) {
+            if (!mayBeCommand(sql.text(), line)
                     || !command.region(line, sql.length()).lookingAt()) {
                 continue;
             }
@@ -75,7 +74,7 @@ public final class ScriptIncludes {
     }
 
     /** Whether a line starts with a character that can start a {@link #COMMAND}. */
-    private static boolean mayBeCommand(Chars text, int line) {
+    private static boolean mayBeCommand(String text, int line) {
         int at = line;
         while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
             at++;
@@ -83,7 +82,7 @@ public final class ScriptIncludes {
         return at < text.length() && "\\:.@rRsS".indexOf(text.charAt(at)) >= 0;
     }
 
-    private static int nextLine(Chars text, int from) {
+    private static int nextLine(String text, int from) {
         int at = from;
         while (at < text.length()) {
             char c = text.charAt(at++);
@@ -100,7 +99,7 @@ public final class ScriptIncludes {
      */
     public List<Path> inShell(TextFile file) {
         List<Path> found = new ArrayList<>();
-        List<String> named = SQL_FILE.matcher(file.chars())
+        List<String> named = SQL_FILE.matcher(file.text())
                 .results()
                 .map(MatchResult::group)
                 .distinct()

@@ -7,11 +7,11 @@ import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.PropertiesFile;
 import dev.fencing.input.format.StatementText;
-import dev.fencing.input.format.SyntaxException;
+import dev.fencing.xml.SyntaxException;
 import dev.fencing.input.format.TemplateGroup;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.XmlEntities;
-import dev.fencing.input.format.XmlFile;
+import dev.fencing.xml.XmlFile;
 import dev.fencing.input.format.YamlValues;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
@@ -40,7 +40,7 @@ public final class ValueFiles {
      * hold a {@code fencing:allow}.
      */
     public static List<SqlSource> statements(TextFile file, InputLedger ledger, DialectChoice dialects) {
-        if (file.chars().length() > MAX_LENGTH) {
+        if (file.text().length() > MAX_LENGTH) {
             ledger.unread(Region.of(file)
                     .unread(
                             UnreadPart.Kind.UNKNOWN,

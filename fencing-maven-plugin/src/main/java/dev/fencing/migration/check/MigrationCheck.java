@@ -17,7 +17,6 @@ import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.result.Results;
 import dev.fencing.schema.Schema;
-import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
@@ -163,7 +162,7 @@ public final class MigrationCheck {
         }
         protectedIn
                 .keySet()
-                .removeIf(path -> LASTING.matcher(inputs.texts().getOrDefault(path, Chars.of("")))
+                .removeIf(path -> LASTING.matcher(inputs.texts().getOrDefault(path, ""))
                         .find());
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : java.findings()) {

@@ -30,7 +30,6 @@ import dev.fencing.migration.run.MigrationTargets.Loaded;
 import dev.fencing.report.Printable;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.sql.Chars;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -190,7 +189,7 @@ public final class MigrationRun {
     private static void requireReadableMigrations(Loaded module) {
         Set<String> excluded = module.module().overrides().excludedPaths();
         for (UnreadPart part : module.inputs().unread()) {
-            Chars text = module.inputs().texts().getOrDefault(part.path(), Chars.of(""));
+            String text = module.inputs().texts().getOrDefault(part.path(), "");
             if (part.kind() == UnreadPart.Kind.CORRUPT
                     && !excluded.contains(part.path())
                     && !MAPPER.matcher(text).find()) {
@@ -354,7 +353,7 @@ public final class MigrationRun {
 
     /** The goal does not remember its mode, so a team that has chosen none may have forgotten the option. */
     private boolean hasRunWithoutGuards() {
-        List<Chars> texts = modules.stream()
+        List<String> texts = modules.stream()
                 .flatMap(module -> module.inputs().texts().values().stream())
                 .toList();
         return texts.stream().anyMatch(text -> text.indexOf(MigrationTarget.HEADER.strip(), 0) >= 0)

@@ -1,4 +1,4 @@
-package dev.fencing.input.format;
+package dev.fencing.xml;
 
 /** Thrown when a file is not valid XML, YAML or JSON. */
 public final class SyntaxException extends Exception {
@@ -7,7 +7,7 @@ public final class SyntaxException extends Exception {
 
     private final int offset;
 
-    SyntaxException(String message, int offset) {
+    public SyntaxException(String message, int offset) {
         super(message);
         this.offset = offset;
     }

@@ -1,10 +1,8 @@
-package dev.fencing.input.format;
+package dev.fencing.xml;
 
 import com.ctc.wstx.api.WstxInputProperties;
 import com.ctc.wstx.stax.WstxInputFactory;
 import dev.fencing.sql.SqlText;
-import dev.fencing.xml.XmlNode;
-import dev.fencing.xml.XmlTree;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;

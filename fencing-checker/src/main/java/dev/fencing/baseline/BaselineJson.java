@@ -1,0 +1,176 @@
+package dev.fencing.baseline;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import dev.fencing.baseline.BaselineEntry.Owner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Reads the entries of a baseline of any version from its JSON. */
+final class BaselineJson {
+
+    /** Matches a string, or in group 1 the end of an entry whose comma a merge in git has lost. */
+    private static final Pattern LOST_COMMA = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|(})(?=\\s*+\\{)");
+
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    private final JsonParser json;
+
+    private BaselineJson(JsonParser json) {
+        this.json = json;
+    }
+
+    /** @throws IllegalArgumentException if the text is malformed */
+    static List<BaselineEntry> entries(String text) {
+        byte[] bytes = LOST_COMMA.matcher(text).replaceAll(found -> found.group(1) == null ? "$0" : "},").getBytes(StandardCharsets.UTF_8);
+        // The version decides how entries are read, and a JSON formatter may have sorted it after them.
+        try (JsonParser first = JSON.createParser(bytes);
+                JsonParser second = JSON.createParser(bytes)) {
+            return new BaselineJson(second).findings(new BaselineJson(first).fileVersion());
+        } catch (JsonProcessingException malformed) {
+            JsonLocation at = malformed.getLocation();
+            throw new IllegalArgumentException(
+                    malformed.getOriginalMessage().replaceFirst(" \\((?:start marker at|for \\w+ starting at) .*", "")
+                            + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()),
+                    malformed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private int fileVersion() throws IOException {
+        int version = 0;
+        boolean hasFindings = false;
+        json.nextToken();
+        expect(JsonToken.START_OBJECT, "an object");
+        while (nextMember()) {
+            hasFindings |= json.currentName().equals("findings");
+            if (json.currentName().equals("version")) {
+                version = version();
+            }
+            json.skipChildren();
+        }
+        if (version == 0 || !hasFindings) {
+            throw new JsonParseException(json, "expected \"version\" and \"findings\"");
+        }
+        if (json.nextToken() != null) {
+            throw new JsonParseException(json, "expected the end of the file");
+        }
+        return version;
+    }
+
+    private List<BaselineEntry> findings(int fileVersion) throws IOException {
+        json.nextToken();
+        while (nextMember() && !json.currentName().equals("findings")) {
+            json.skipChildren();
+        }
+        expect(JsonToken.START_ARRAY, "a list");
+        List<BaselineEntry> entries = new ArrayList<>();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            entries.add(entry(fileVersion));
+        }
+        return entries;
+    }
+
+    private BaselineEntry entry(int fileVersion) throws IOException {
+        Map<String, String> strings = new HashMap<>();
+        List<String> methods = List.of();
+        int count = 1;
+        int version = fileVersion;
+        expect(JsonToken.START_OBJECT, "an object");
+        while (nextMember()) {
+            switch (json.currentName()) {
+                case "path", "rule", "fingerprint", "text", "table", "job", "evidence", "writer", "source" ->
+                    strings.put(json.currentName(), string());
+                case "methods" -> methods = strings();
+                case "count" -> count = count();
+                case "version" -> version = version();
+                default -> json.skipChildren();
+            }
+        }
+        String path = required(strings, "path");
+        boolean isLegacy = version < BaselineEntry.WITH_OWNERS;
+        return new BaselineEntry(
+                path,
+                required(strings, "rule"),
+                required(strings, "fingerprint"),
+                count,
+                strings.getOrDefault("text", ""),
+                isLegacy ? version : BaselineEntry.CURRENT,
+                strings.getOrDefault("table", ""),
+                isLegacy
+                        ? Owner.NONE
+                        : new Owner(
+                                required(strings, "job"),
+                                strings.getOrDefault("evidence", ""),
+                                strings.getOrDefault("writer", ""),
+                                strings.getOrDefault("source", path),
+                                methods));
+    }
+
+    private String required(Map<String, String> strings, String name) throws IOException {
+        if (!strings.containsKey(name)) {
+            throw new JsonParseException(json, "an entry has no \"" + name + "\"");
+        }
+        return Objects.requireNonNull(strings.get(name));
+    }
+
+    private int version() throws IOException {
+        int version = count();
+        if (version < 1 || version > BaselineEntry.CURRENT) {
+            throw new JsonParseException(
+                    json,
+                    "unsupported version " + version + " (upgrade Fencing to read versions above "
+                            + BaselineEntry.CURRENT + ")");
+        }
+        return version;
+    }
+
+    private int count() throws IOException {
+        if (!json.hasToken(JsonToken.VALUE_NUMBER_INT) || json.getIntValue() < 0) {
+            throw new JsonParseException(json, "expected a whole number");
+        }
+        return json.getIntValue();
+    }
+
+    private List<String> strings() throws IOException {
+        expect(JsonToken.START_ARRAY, "a list");
+        List<String> strings = new ArrayList<>();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            strings.add(string());
+        }
+        return List.copyOf(strings);
+    }
+
+    private String string() throws IOException {
+        expect(JsonToken.VALUE_STRING, "a string");
+        return json.getText();
+    }
+
+    /** Moves to the value of the object's next member. Returns false at the object's end. */
+    private boolean nextMember() throws IOException {
+        return json.nextToken() == JsonToken.FIELD_NAME && json.nextToken() != null;
+    }
+
+    private void expect(JsonToken token, String name) throws IOException {
+        if (!json.hasToken(token)) {
+            throw new JsonParseException(json, "expected " + name);
+        }
+    }
+}
