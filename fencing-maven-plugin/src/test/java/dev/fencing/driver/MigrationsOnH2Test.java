@@ -2,68 +2,84 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.guard.run.BuildModule;
+import dev.fencing.guard.run.Dependencies;
+import dev.fencing.guard.run.Dependencies.Library;
+import dev.fencing.migration.run.MigrationOptions;
 import dev.fencing.migration.run.MigrationRun;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** H2 gets a migration of its own only if the migrations run there. */
+/** H2 gets a migration of its own, unless the migrations certainly never run there. */
 @Tag("slow")
 class MigrationsOnH2Test extends MigratedProject {
 
     private static final String OFF = "spring.flyway.enabled=false";
-    private static final String ON_H2 = "spring.datasource.url=jdbc:h2:mem:shop";
+    private static final String ON = "spring.flyway.enabled=true";
+    private static final List<String> FOR_BOTH =
+            List.of("db/fencing/postgresql/V2__fencing.sql", "db/fencing/h2/V2__fencing.sql");
 
     @ParameterizedTest
     @CsvSource({
         "test/resources/application.properties, " + OFF,
-        "test/resources/config/application.yml, 'spring: {flyway: {enabled: false}}'",
-        "test/resources/application-test.properties, " + OFF,
-        "main/resources/application-test.properties, " + OFF,
-        "test/resources/application-it.properties, '" + ON_H2 + "\n" + OFF + "'",
+        "test/resources/config/application.yml, 'spring: {flyway: {enabled: no}}'",
+        "main/resources/application.properties, " + OFF,
         "test/resources/application.properties, spring.autoconfigure.exclude=org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration"
     })
     void testsWithoutFlywayLeaveOneFileInTheTeamsFolder(String file, String settings) throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
+        resource("application-prod.properties", "spring.datasource.url=jdbc:postgresql://db/shop");
         write("src/" + file, settings);
 
-        MigrationRun.Result result = migrate("postgresql", "h2");
+        MigrationRun.Result result = migrateWithH2InTests();
 
         assertThat(written(result)).containsExactly("db/migration/V2__fencing.sql");
         assertThat(result.steps()).anyMatch(step -> step.contains("allow-fixtures=true"));
-        assertSettled("postgresql", "h2");
+        assertThat(findings(project())).isEmpty();
+        assertThat(migrateWithH2InTests().written()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "main/resources/application-prod.properties, " + OFF + ", ''",
-        "test/resources/application-mocked.properties, " + OFF + ", ''",
-        "test/resources/application.properties, spring.liquibase.enabled=false, ''",
-        "test/resources/application.properties, " + OFF + ", " + ON_H2
+        "main/resources/application-prod.properties, " + OFF,
+        "test/resources/application-test.properties, " + OFF,
+        "test/resources/application.properties, spring.liquibase.enabled=false",
+        "test/resources/application.properties, spring.flyway.enabled=${MIGRATE:false}",
+        "test/resources/application.yml, 'a: b\n---\nspring: {config.activate.on-profile: test, flyway.enabled: false}'"
     })
-    void h2StaysIfSomeConfigurationRunsFlywayThere(String file, String settings, String local) throws IOException {
+    void h2StaysIfSomeTestsMayRunFlyway(String file, String settings) throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
-        resource("application-local.properties", local);
         write("src/" + file, settings);
 
-        assertThat(written(migrate("postgresql", "h2")))
-                .containsExactly("db/fencing/postgresql/V2__fencing.sql", "db/fencing/h2/V2__fencing.sql");
+        assertThat(written(migrateWithH2InTests())).isEqualTo(FOR_BOTH);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "main/resources/application-test.properties, " + OFF + ", " + ON_H2 + ", 1",
-        "main/resources/application.properties, " + OFF + ", " + ON_H2 + ", 1",
-        "main/resources/application.yml, 'a: b\n---\nspring: {config.activate.on-profile: test, flyway.enabled: false}', '', 1",
-        "test/resources/application.properties, " + OFF + ", spring.flyway.enabled=true, 2"
+        "test/resources/application-it.properties, " + ON,
+        "main/resources/application-it.properties, " + ON,
+        "main/resources/config/application.properties, " + ON,
+        "test/resources/other.yml, 'spring: {flyway: {enabled: true}}'",
+        "test/java/ShopTest.java, '@SpringBootTest(properties = \"" + ON + "\") class ShopTest {}'",
+        "test/java/ShopTest.java, 'import org.flywaydb.core.Flyway; class ShopTest {}'"
     })
-    void theTestProfileIsCombinedWithTheOtherSettings(String file, String settings, String profile, int files)
-            throws IOException {
+    void h2StaysIfSomethingSwitchesFlywayOnAgain(String file, String text) throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
-        write("src/" + file, settings);
-        write("src/test/resources/config/application-test.properties", profile);
+        write("src/test/resources/application.properties", OFF);
+        write("src/" + file, text);
+
+        assertThat(written(migrateWithH2InTests())).isEqualTo(FOR_BOTH);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"test, 2", "main, 1"})
+    void theApplicationItselfMayStartAnEmbeddedH2(String switchedOffIn, int files) throws IOException {
+        resource("db/migration/V1__init.sql", CREATE);
+        write("src/" + switchedOffIn + "/resources/application.properties", OFF);
 
         assertThat(migrate("postgresql", "h2").written()).hasSize(files);
     }
@@ -74,8 +90,14 @@ class MigrationsOnH2Test extends MigratedProject {
         resource("db/changes/1-account.sql", "--liquibase formatted sql\n--changeset ann:1\n" + CREATE);
         write("src/test/resources/application.properties", "spring.liquibase.enabled=false");
 
-        assertThat(read(written(migrate("postgresql", "h2")).get(0)))
+        assertThat(read(written(migrateWithH2InTests()).get(0)))
                 .contains("dbms:postgresql")
                 .doesNotContain("dbms:h2");
+    }
+
+    private MigrationRun.Result migrateWithH2InTests() {
+        Dependencies libraries = new Dependencies(
+                List.of(new Library("example", "postgresql", false), new Library("example", "h2", true)), List.of());
+        return MigrationRun.of(List.of(new BuildModule(project(), () -> libraries)), MigrationOptions.NONE, NOW);
     }
 }

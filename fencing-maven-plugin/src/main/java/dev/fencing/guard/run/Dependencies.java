@@ -59,7 +59,7 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
                         + ", or write your own triggers as described by " + frontEnd.explainCommand("guards") + ".");
             }
         }
-        if (databases(all()).contains(H2)) {
+        if (hasH2()) {
             dialects.add(H2);
         }
         return List.copyOf(dialects);
@@ -77,13 +77,21 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
                 return guarded.isEmpty() ? found : guarded;
             }
         }
-        if (databases(all().filter(library -> !library.testOnly())).contains(H2)) {
+        if (hasH2OutsideTests()) {
             return List.of(H2);
         }
         throw new ConfigurationException(
                 frontEnd -> "The production database is unknown, because no JDBC driver for it is "
                         + frontEnd.choose("among the dependencies", "on --class-path") + ". Set "
                         + frontEnd.argument(FrontEnd.Option.DIALECT) + " to postgresql, mysql, mariadb or h2.");
+    }
+
+    public boolean hasH2() {
+        return databases(all()).contains(H2);
+    }
+
+    public boolean hasH2OutsideTests() {
+        return databases(all().filter(library -> !library.testOnly())).contains(H2);
     }
 
     public boolean hasDriver() {

@@ -1,6 +1,5 @@
 package dev.fencing.migration.run;
 
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.Shown;
@@ -14,6 +13,7 @@ import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.run.BuildModule;
+import dev.fencing.guard.run.Dependencies;
 import dev.fencing.guard.run.RealTables;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.FileTree;
@@ -209,7 +209,7 @@ public final class MigrationRun {
         List<String> unreadable = module.inputs().names().unreadable();
         if (!unreadable.isEmpty()) {
             throw new ConfigurationException("The migration depends on the application's configuration, which cannot be"
-                    + " read. Correct " + unreadable.get(0).replaceFirst("\\.$", "") + ". Nothing was written.");
+                    + " read. Correct the syntax at " + unreadable.get(0) + ". Nothing was written.");
         }
     }
 
@@ -335,11 +335,15 @@ public final class MigrationRun {
             return all;
         }
         String tool = target.target() instanceof LiquibaseTarget ? "liquibase" : "flyway";
-        List<CheckConfig> configs = modules.stream()
-                .filter(module::hasDatabaseOf)
-                .map(Loaded::config)
-                .toList();
-        return MigrationsOnH2.areSwitchedOff(tool, configs) ? others : all;
+        for (Loaded each : modules) {
+            Dependencies libraries = each.dependencies().get();
+            if (module.hasDatabaseOf(each)
+                    && libraries.hasH2()
+                    && !new MigrationsOnH2(tool, each.config()).areSwitchedOff(!libraries.hasH2OutsideTests())) {
+                return all;
+            }
+        }
+        return others;
     }
 
     /** The runtime creates no counter, no epoch column and no lease table of another name. */
