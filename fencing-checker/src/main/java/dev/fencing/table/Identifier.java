@@ -1,6 +1,7 @@
 package dev.fencing.table;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * One part of a name, in the case in which it is written.
@@ -10,6 +11,8 @@ import java.util.Locale;
  * @param text the name without its quotes
  */
 public record Identifier(String text, boolean quoted) {
+
+    private static final Pattern CAPITALS = Pattern.compile("[A-Z]++");
 
     /** Parses a name that may be in double quotes, backticks or square brackets. */
     public static Identifier parse(String written) {
@@ -21,6 +24,13 @@ public record Identifier(String text, boolean quoted) {
 
     public String lowerCase() {
         return text.toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the name that PostgreSQL stores. Without quotes, it folds only the letters of ASCII. */
+    public String onPostgreSql() {
+        return quoted
+                ? text
+                : CAPITALS.matcher(text).replaceAll(found -> found.group().toLowerCase(Locale.ROOT));
     }
 
     /** Returns the form that {@link #parse} reads. */

@@ -47,6 +47,10 @@ record RowTriggers(int maxNameLength, UnaryOperator<String> exact, UnaryOperator
                 + table.spelling()
                         .table()
                         .map(exact)
+                        // H2 also folds a letter such as ä, unless it stands in double quotes.
+                        .or(() -> table.unquotedName()
+                                .filter(name -> name.chars().anyMatch(c -> c >= 128))
+                                .map(name -> "`" + name + "`"))
                         .orElseGet(() -> plain.apply(
                                 table.unquotedName().orElse(table.name().name())));
     }

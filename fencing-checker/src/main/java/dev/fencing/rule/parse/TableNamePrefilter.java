@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -55,11 +54,11 @@ public final class TableNamePrefilter {
         Stream.concat(EXECUTING.stream(), ALLOWANCE_PREFIXES.stream()).forEach(prefilter.relevantWords::add);
         BEFORE_TABLE.forEach(prefilter.beforeTable::add);
         for (String name : names) {
-            boolean word = !name.isEmpty() && name.chars().allMatch(c -> isWordPart((char) c));
+            boolean word = !name.isEmpty() && name.chars().allMatch(c -> c < 128 && isWordPart((char) c));
             if (word) {
                 prefilter.relevantWords.add(name);
             } else {
-                prefilter.unusualNames.add(name);
+                prefilter.unusualNames.add(folded(name));
             }
         }
         return prefilter;
@@ -101,9 +100,12 @@ public final class TableNamePrefilter {
                 return true;
             }
         }
-        return unusualNames.stream()
-                .anyMatch(name -> IntStream.rangeClosed(0, length)
-                        .anyMatch(at -> text.regionMatches(true, at, name, 0, name.length())));
+        return !unusualNames.isEmpty() && unusualNames.stream().anyMatch(folded(text)::contains);
+    }
+
+    /** Outside ASCII, lower case can be longer, as for İ, or depend on the next letter, as for Σ. */
+    private static String folded(String text) {
+        return text.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);
     }
 
     /** MySQL's driver pastes a bound number into the text, so <code>orders_#{shard}</code> does name a table. */

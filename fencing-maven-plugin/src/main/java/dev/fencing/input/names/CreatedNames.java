@@ -189,7 +189,7 @@ final class CreatedNames {
     }
 
     private String stored(Identifier name) {
-        return name.quoted() && dialect.equals("postgresql") ? name.text() : name.lowerCase();
+        return dialect.equals("postgresql") ? name.onPostgreSql() : name.lowerCase();
     }
 
     /** Returns the spelling of the first or the last mention of a table in a statement. */
@@ -275,7 +275,7 @@ final class CreatedNames {
 
     private static int first(Tokens at, String name) {
         for (int i = 1; i < at.size(); i++) {
-            if (at.get(i).value().equalsIgnoreCase(name) && !at.is(i + 1, ".")) {
+            if (at.get(i).lowerCase().equals(name) && !at.is(i + 1, ".")) {
                 return i;
             }
         }
@@ -284,7 +284,7 @@ final class CreatedNames {
 
     private static int last(Tokens at, String name) {
         for (int i = at.size() - 1; i > 0; i--) {
-            if (at.get(i).value().equalsIgnoreCase(name)) {
+            if (at.get(i).lowerCase().equals(name)) {
                 return i;
             }
         }

@@ -59,12 +59,16 @@ public record RealName(
         return name.quoted() ? quote + name.text().replace(quote, quote + quote) + quote : name.text();
     }
 
-    /** MySQL keeps the case of a table's name even without quotes. */
+    /** MySQL keeps the case of a table's name even without quotes, and PostgreSQL that of a letter such as Ä. */
     private Optional<String> exact(Identifier name) {
         boolean kept = name.quoted()
                 || isPlaceholder(name)
                 || (isMySql() && !name.text().equals(name.lowerCase()));
-        return kept ? Optional.of(name.text()) : Optional.empty();
+        if (kept) {
+            return Optional.of(name.text());
+        }
+        return Optional.of(name.onPostgreSql())
+                .filter(stored -> dialect.equals("postgresql") && !stored.equals(name.lowerCase()));
     }
 
     private boolean isMySql() {
