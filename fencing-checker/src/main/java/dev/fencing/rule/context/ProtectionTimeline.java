@@ -36,7 +36,7 @@ public final class ProtectionTimeline {
 
     /** Matches a statement that hands SQL to the database's scheduler, which runs it long after the migration. */
     private static final Pattern SCHEDULING = Pattern.compile(
-            "(?i)\\b(?:ON\\s++SCHEDULE\\b|ALTER\\s++EVENT\\b|(?:cron|dbms_job|dbms_scheduler)\\.\\w++\\s*+\\(|sp_\\w+_jobstep\\b)");
+            "(?i)\\b(?:ON\\s++SCHEDULE\\b|ALTER\\s++EVENT\\b|(?:cron|dbms_job|dbms_scheduler)\\.\\w++\\s*+\\(|cron\\.job\\b|sp_\\w+_jobstep\\b)");
 
     private final DeclaredTables tables;
     private final TableResolver resolver;

@@ -55,12 +55,18 @@ final class DynamicSqlParser {
         return false;
     }
 
-    /** If the word at {@code at} calls a function that executes SQL, such as {@code dblink}, parses that SQL. */
+    /**
+     * If the word at {@code at} calls a function that executes SQL, such as {@code dblink}, parses that SQL. The same
+     * holds for a write to the scheduler's table.
+     */
     void parseCall(int at) {
         SqlExecutingRoutine.called(code, at).ifPresent(function -> {
             int close = code.closing(at + 1);
             run(at, function, code.ranges(at + 2, close), close + 1);
         });
+        for (Range command : CronTable.commands(code, at)) {
+            parse(at, command, command.to(), variables(BoundValues.NONE));
+        }
     }
 
     /** Treats all tokens as one string expression, and parses the SQL that it evaluates to. */
