@@ -38,7 +38,10 @@ final class BaselineJson {
 
     /** @throws IllegalArgumentException if the text is malformed */
     static List<BaselineEntry> entries(String text) {
-        byte[] bytes = LOST_COMMA.matcher(text).replaceAll(found -> found.group(1) == null ? "$0" : "},").getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = LOST_COMMA
+                .matcher(text)
+                .replaceAll(found -> found.group(1) == null ? "$0" : "},")
+                .getBytes(StandardCharsets.UTF_8);
         // The version decides how entries are read, and a JSON formatter may have sorted it after them.
         try (JsonParser first = JSON.createParser(bytes);
                 JsonParser second = JSON.createParser(bytes)) {

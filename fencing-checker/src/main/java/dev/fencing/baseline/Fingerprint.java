@@ -12,11 +12,13 @@ public final class Fingerprint {
 
     private final Finding finding;
     private final String text;
+    private final boolean isQuotable;
     private final String current;
 
-    Fingerprint(Finding finding, String text, String current) {
+    Fingerprint(Finding finding, String text, boolean isQuotable, String current) {
         this.finding = finding;
         this.text = text;
+        this.isQuotable = isQuotable;
         this.current = current;
     }
 
@@ -36,6 +38,11 @@ public final class Fingerprint {
 
     String text() {
         return text;
+    }
+
+    /** Returns the file's text if an entry may quote it, and otherwise nothing. */
+    String quotableText() {
+        return isQuotable ? text : "";
     }
 
     String line() {

@@ -17,10 +17,17 @@ public final class Fingerprints {
     private static final Pattern WORD = Pattern.compile("\\S{1,1000}");
 
     private final String text;
+    private final boolean isQuotable;
     private final Optional<JavaTokens> java;
 
     public Fingerprints(String path, String text) {
+        this(path, text, true);
+    }
+
+    /** @param isQuotable false for a file that may hold secrets, so that no entry shows its lines */
+    public Fingerprints(String path, String text, boolean isQuotable) {
         this.text = text;
+        this.isQuotable = isQuotable;
         this.java = path.endsWith(".java") ? Optional.of(new JavaTokens(text)) : Optional.empty();
     }
 
@@ -32,6 +39,7 @@ public final class Fingerprints {
         return new Fingerprint(
                 finding,
                 text,
+                isQuotable,
                 StatementDigest.of(Stream.concat(head, source(finding))).hash());
     }
 

@@ -102,7 +102,7 @@ final class Occurrences {
     private Stream<Occurrence> ofFinding(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
         String table = finding.table().orElse("");
-        Statement statement = statement(table, finding, fingerprint.text(), fingerprint::current);
+        Statement statement = statement(table, finding, fingerprint.quotableText(), fingerprint::current);
         Position position = new Position("", "", 0, statement.source(), statement.start());
         String member = finding.code().map(CodeSummary::member).orElse("");
         BiFunction<String, String, Occurrence> own = (callers, writer) -> new Occurrence(

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -14,6 +15,9 @@ import java.util.regex.Pattern;
  *
  * <p>A part computed at run time is a <em>hole</em>, represented by one {@link #HOLE} character. All offsets are in
  * UTF-16 units from 0. Immutable.
+ *
+ * <p>A part that is {@linkplain #fillIn filled in} from a setting may be a secret. Whatever quotes SQL for people uses
+ * {@link #withPlaceholders}.
  *
  * <p>Released API: keep its name, package and public members.
  */
@@ -29,19 +33,21 @@ public final class SqlText {
     private final int[] starts;
     private final int[] sources;
     private final boolean[] linear;
+    private final FilledParts filled;
 
-    private SqlText(String text, int[] starts, int[] sources, boolean[] linear) {
+    private SqlText(String text, int[] starts, int[] sources, boolean[] linear, FilledParts filled) {
         this.text = text;
         this.starts = starts;
         this.sources = sources;
         this.linear = linear;
+        this.filled = filled;
     }
 
     /** Wraps a whole file, so text offsets equal source offsets. */
     public static SqlText of(String text) {
         int hole = text.indexOf(HOLE);
         if (hole < 0 && !text.isEmpty()) {
-            return new SqlText(text, new int[] {0}, new int[] {0}, new boolean[] {true});
+            return new SqlText(text, new int[] {0}, new int[] {0}, new boolean[] {true}, FilledParts.NONE);
         }
         Builder cleaned = new Builder();
         int from = 0;
@@ -121,17 +127,62 @@ public final class SqlText {
 
     /** Replaces each match for which the function returns a value. */
     public SqlText replace(Pattern wanted, Function<MatchResult, Optional<String>> replacement) {
+        return replace(wanted, replacement, false);
+    }
+
+    /** Replaces each placeholder for which the function returns a value, and remembers how it is written. */
+    public SqlText fillIn(Pattern placeholder, Function<MatchResult, Optional<String>> value) {
+        return replace(placeholder, value, true);
+    }
+
+    private SqlText replace(Pattern wanted, Function<MatchResult, Optional<String>> replacement, boolean fillsIn) {
         Matcher match = wanted.matcher(text);
         Builder replaced = new Builder();
         int at = 0;
         while (match.find()) {
             Optional<String> other = replacement.apply(match);
             if (other.isPresent()) {
-                replaced.append(slice(at, match.start())).appendAt(other.get(), sourceOffset(match.start()));
+                int start = replaced.addRange(this, at, match.start()).length();
+                replaced.appendAt(other.get(), sourceOffset(match.start()));
+                if (fillsIn || filled.overlaps(match.start(), match.end())) {
+                    replaced.filled.add(start, replaced.length(), shown(match.start(), match.end()));
+                }
                 at = match.end();
             }
         }
         return at == 0 ? this : replaced.append(slice(at, text.length())).build();
+    }
+
+    /** Returns this text, with whatever differs from {@code written} marked as filled in. */
+    public SqlText writtenAs(String written) {
+        return new SqlText(text, starts, sources, linear, FilledParts.between(text, written));
+    }
+
+    /** Whether a setting has supplied any part of a range. */
+    public boolean hasFilledPart(int from, int to) {
+        return filled.overlaps(from, to);
+    }
+
+    /** Returns the text as it is written, with its placeholders in the place of their values. */
+    public SqlText withPlaceholders() {
+        return mapFilledParts((value, placeholder) -> placeholder);
+    }
+
+    /** Returns a range as it is {@linkplain #withPlaceholders written}. */
+    public String shown(int from, int to) {
+        return hasFilledPart(from, to) ? slice(from, to).withPlaceholders().text : text.substring(from, to);
+    }
+
+    /** Replaces each filled part with the result of a function of its value and its placeholder. */
+    public SqlText mapFilledParts(BinaryOperator<String> replacement) {
+        Builder mapped = new Builder();
+        int at = 0;
+        for (FilledParts.Part part : filled.in(0, text.length())) {
+            String other = replacement.apply(text.substring(part.start(), part.end()), part.placeholder());
+            mapped.addRange(this, at, part.start()).appendWithHoles(other, sourceOffset(part.start()));
+            at = part.end();
+        }
+        return at == 0 ? this : mapped.addRange(this, at, text.length()).build();
     }
 
     /**
@@ -145,7 +196,9 @@ public final class SqlText {
             if (linear[i]) {
                 placed.append(outer.slice(sources[i], sources[i] + (end - starts[i])));
             } else {
+                int start = placed.length();
                 placed.add(text.substring(starts[i], end), outer.sourceOffset(sources[i]), false);
+                placed.filled.addAll(filled.in(starts[i], end), start - starts[i]);
             }
         }
         return placed.build();
@@ -160,6 +213,7 @@ public final class SqlText {
     public static final class Builder {
 
         private final StringBuilder text = new StringBuilder();
+        private final FilledParts.Builder filled = new FilledParts.Builder();
         private int[] starts = new int[4];
         private int[] sources = new int[4];
         private boolean[] linear = new boolean[4];
@@ -178,6 +232,14 @@ public final class SqlText {
          */
         public Builder appendAt(String piece, int source) {
             return add(piece.replace(HOLE, '\uFFFD'), source, false);
+        }
+
+        /** Appends text that stands for the character of {@code origin} at an offset, as a decoded escape does. */
+        public Builder appendFor(String piece, SqlText origin, int offset) {
+            int start = length();
+            appendAt(piece, origin.sourceOffset(offset));
+            origin.filled.in(offset, offset + 1).forEach(part -> filled.add(start, length(), part.placeholder()));
+            return this;
         }
 
         /** As {@link #appendAt}, but keeps {@link #HOLE} characters as holes. */
@@ -216,6 +278,7 @@ public final class SqlText {
             for (int i = first + 1; i < other.starts.length && other.starts[i] < to; i++) {
                 beginSegment(text.length() + (other.starts[i] - from), other.sources[i], other.linear[i]);
             }
+            filled.addAll(other.filled.in(from, to), text.length() - from);
             text.append(other.text, from, to);
             return this;
         }
@@ -242,7 +305,8 @@ public final class SqlText {
                     text.toString(),
                     Arrays.copyOf(starts, segments),
                     Arrays.copyOf(sources, segments),
-                    Arrays.copyOf(linear, segments));
+                    Arrays.copyOf(linear, segments),
+                    filled.build());
         }
     }
 }

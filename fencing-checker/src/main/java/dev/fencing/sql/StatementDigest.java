@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *
  * @param hash 128 bits in hexadecimal
  * @param complete whether the whole statement is known before run time
- * @param text the beginning of the SQL on one line, for people to read; {@link #equals} ignores it
+ * @param text the beginning of the SQL on one line, with its placeholders, for people to read; {@link #equals} ignores
+ *     it
  * @param holes the source offsets of the parts that are computed at run time; {@link #equals} ignores them
  * @param whole all of the SQL, if it is a string that a program runs; {@link #equals} ignores it
  * @param formerHashes the hashes of the statement as earlier releases read it; empty if they saw the same tokens, or no
@@ -91,6 +92,10 @@ public record StatementDigest(
                     shown.append(c == SqlText.HOLE ? '…' : c);
                 }
             }
+        }
+        if (text.hasFilledPart(from, to)) {
+            SqlText written = text.slice(from, to).withPlaceholders();
+            return new StatementDigest(hex(digest), complete, of(written, 0, written.length(), dialect).text, holes);
         }
         return new StatementDigest(hex(digest), complete, shown.toString(), holes);
     }

@@ -1,6 +1,7 @@
 package dev.fencing.sql;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -96,7 +97,9 @@ public final class Tokens {
 
     /** For internal use: returns whether any word or quoted name is {@code name}, ignoring case. */
     public boolean mentions(String name) {
-        return tokens.stream().anyMatch(token -> token.isName() && token.value().equalsIgnoreCase(name));
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        return tokens.stream()
+                .anyMatch(token -> token.isName() && token.lowerCase().equals(lowerCase));
     }
 
     /** Returns whether any token has the given kind. */
@@ -167,6 +170,11 @@ public final class Tokens {
     /** Returns the text from the first token to the last, including comments and white space. */
     public String asWritten() {
         return text.text().substring(start(), end());
+    }
+
+    /** Returns the same for people to read, with placeholders in the place of the values of settings. */
+    public String shown() {
+        return text.shown(start(), end());
     }
 
     @Override

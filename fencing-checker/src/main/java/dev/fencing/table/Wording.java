@@ -84,12 +84,14 @@ public record Wording(Optional<TableName> mappedTable, Map<String, String> attri
 
     /** Returns the text between two offsets in the user's notation. {@code tokens} are the tokens in that range. */
     public String quote(Tokens tokens, int from, int to) {
+        if (tokens.text().hasFilledPart(from, to)) {
+            return tokens.text().shown(from, to);
+        }
         StringBuilder quoted = new StringBuilder();
         int at = from;
         for (Token token : tokens.list()) {
             if (at <= token.start() && token.end() <= to) {
-                quoted.append(tokens.text().text().substring(at, token.start()))
-                        .append(quote(tokens, token));
+                quoted.append(tokens.text().text().substring(at, token.start())).append(quote(tokens, token));
                 at = token.end();
             }
         }
@@ -101,7 +103,7 @@ public record Wording(Optional<TableName> mappedTable, Map<String, String> attri
      * constant.
      */
     public String quote(Tokens tokens, Token token) {
-        String written = tokens.text().text().substring(token.start(), token.end());
+        String written = tokens.text().shown(token.start(), token.end());
         if (token.kind() == TokenKind.PARAMETER && written.startsWith("#{") && written.endsWith("}")) {
             return mapperParameter(written.substring(2, written.length() - 1));
         }

@@ -2,15 +2,29 @@ package dev.fencing.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class SqlTextTest {
+
+    @Test
+    void noRangeShowsAPartOfAValue() {
+        SqlText text =
+                SqlText.of("a = '${pw}', b = ${n}").fillIn(Pattern.compile("\\$\\{\\w+}"), use -> Optional.of("XYZ"));
+
+        assertThat(text.text()).isEqualTo("a = 'XYZ', b = XYZ");
+        for (int at = 0; at <= text.length(); at++) {
+            SqlText joined = SqlText.concat(text.slice(0, at), text.slice(at, text.length()));
+            assertThat(joined.withPlaceholders().text()).isEqualTo("a = '${pw}', b = ${n}");
+            assertThat(text.shown(0, at) + text.shown(at, text.length())).doesNotContain("X", "Y", "Z");
+        }
+    }
 
     @Test
     void eachCharacterKeepsItsSourceInSlicesAndConcatenations() {

@@ -1,8 +1,8 @@
 package dev.fencing.driver;
 
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import java.util.Collection;
 import java.util.Optional;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Suggests the name that a user probably meant. */
 public final class Misspellings {

@@ -3,9 +3,12 @@ package dev.fencing.input;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
 import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.sql.lex.Lexer;
+import java.util.List;
 import java.util.Optional;
 
 /** Detects damage that makes the analysis of a file unreliable: undecodable bytes and Git merge conflict markers. */
@@ -18,21 +21,42 @@ final class DamagedText {
      * part of the name of a fenced table.
      */
     static Optional<UnreadPart> encoding(TextFile file) {
-        int zero = file.text().indexOf('\0');
-        if (zero >= 0) {
-            return Optional.of(corrupt(
-                    file,
-                    zero,
-                    "This file is not text: it contains a NUL character.",
-                    "Save the file as " + file.encoding() + ", or move it out of the scanned folders."));
+        if (file.text().indexOf('\0') >= 0) {
+            return Optional.of(notText(file, UnreadPart.Kind.CORRUPT));
         }
         if (file.malformed().isPresent() && isOutsideComments(file)) {
-            return Optional.of(corrupt(
-                    file,
-                    file.malformed().getAsInt(),
-                    "These bytes are not " + file.encoding() + ", so a name may be misread.",
-                    "Save the file as " + file.encoding()
-                            + ", or name its encoding in fencing.encoding or --encoding."));
+            return Optional.of(undecodable(file, file.malformed().getAsInt()));
+        }
+        return Optional.empty();
+    }
+
+    /** Reports the first NUL character, which usually comes from UTF-16 without a byte order mark. */
+    static UnreadPart notText(TextFile file, UnreadPart.Kind kind) {
+        int at = file.text().indexOf('\0');
+        return Region.of(file, at, at + 1)
+                .unread(
+                        kind,
+                        file.text(),
+                        "This file contains a NUL character, so it is not text, or its encoding is not "
+                                + file.encoding() + ".",
+                        "Save the file as " + file.encoding() + ", or move it out of the scanned folders.");
+    }
+
+    /**
+     * Reports undecodable bytes in a name of the SQL that a file of another format contains. Elsewhere, as in a
+     * translated message or a string literal, they hide no write.
+     */
+    static Optional<UnreadPart> names(TextFile file, List<SqlSource> statements) {
+        if (file.malformed().isEmpty()) {
+            return Optional.empty();
+        }
+        for (SqlSource statement : statements) {
+            for (Token token :
+                    Lexer.tokens(statement.text(), statement.dialect()).list()) {
+                if (token.isName() && token.value().indexOf('\uFFFD') >= 0) {
+                    return Optional.of(undecodable(file, statement.text().sourceOffset(token.start())));
+                }
+            }
         }
         return Optional.empty();
     }
@@ -70,8 +94,13 @@ final class DamagedText {
         };
     }
 
-    private static UnreadPart corrupt(TextFile file, int at, String reason, String remedy) {
+    private static UnreadPart undecodable(TextFile file, int at) {
         return Region.of(file, at, Math.min(at + 1, file.text().length()))
-                .unread(UnreadPart.Kind.CORRUPT, file.text(), reason, remedy);
+                .unread(
+                        UnreadPart.Kind.CORRUPT,
+                        file.text(),
+                        "These bytes are not " + file.encoding() + ", so a name may be misread.",
+                        "Save the file as " + file.encoding()
+                                + ", or name its encoding in fencing.encoding or --encoding.");
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.input.config.ConfigSources;
 import dev.fencing.input.config.InitScripts;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
+import dev.fencing.input.config.SqlInSettings;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
@@ -30,8 +31,8 @@ import dev.fencing.input.script.ShellStatements;
 import dev.fencing.input.script.ValueFiles;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.SqlText;
 import dev.fencing.table.MappedClass;
+import dev.fencing.text.BootValues;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -125,7 +126,7 @@ public final class InputReader {
                 runtimeSetting("leaseTable", config),
                 runtimeSetting("sharedCounter", config),
                 runtimeSetting("createLeaseTable", config)
-                        .filter(setting -> !setting.withDefaults().equalsIgnoreCase("false"))
+                        .filter(setting -> !BootValues.isFalse(setting.withDefaults()))
                         .isPresent(),
                 init.named().stream().map(ledger::path).toList());
         histories.addAll(liquibase.histories());
@@ -161,7 +162,7 @@ public final class InputReader {
                 .filter(part -> part.kind() != UnreadPart.Kind.EXECUTED)
                 .map(UnreadPart::path)
                 .collect(Collectors.toSet());
-        checkForDamage(corrupt);
+        checkForDamage(corrupt, Stream.concat(scripts.stream(), lookedUp.stream()));
 
         List<String> mappers = Stream.concat(of(FileKind.MAPPER).stream(), of(FileKind.MAPPING).stream())
                 .filter(file -> !corrupt.contains(file.path()))
@@ -169,10 +170,10 @@ public final class InputReader {
                 .toList();
         return new Inputs(
                 histories,
-                scripts,
+                withHiddenSettings(scripts),
                 statements,
                 entityWrites,
-                lookedUp,
+                withHiddenSettings(lookedUp),
                 mapped,
                 mappers,
                 of(FileKind.JAVA),
@@ -180,6 +181,7 @@ public final class InputReader {
                 ledger.exclusions(),
                 ledger.unreadParts(),
                 ledger.texts(),
+                ledger.settingsFiles(),
                 tools,
                 NameSettings.of(sources, ledger));
     }
@@ -254,6 +256,11 @@ public final class InputReader {
             if (isFlywayFile || (kind == FileKind.OTHER && namedAsSql)) {
                 kind = FileKind.SQL;
             }
+            if (kind == FileKind.OTHER && file.text().indexOf('\0') >= 0) {
+                ledger.analysedSettings(file);
+                ledger.unread(DamagedText.notText(file, UnreadPart.Kind.EXECUTED));
+                return;
+            }
             if (kind == FileKind.OTHER) {
                 ledger.excludeWithoutWrite(file.path());
                 ledger.release(file);
@@ -283,7 +290,7 @@ public final class InputReader {
             if (executed.add(file.path())) {
                 ledger.analysed(file);
                 List<SqlSource> callback = flyway.callback(file);
-                List<SqlSource> sources = callback.isEmpty() ? sources(file, init) : callback;
+                List<SqlSource> sources = callback.isEmpty() ? init.sources(file, ledger, dialects) : callback;
                 scripts.addAll(sources);
                 pending.addAll(sources);
             }
@@ -317,11 +324,15 @@ public final class InputReader {
      * Reports undecodable bytes and merge conflict markers. This must run after all files have been read, because a
      * Liquibase changelog or Flyway's configuration may cause a file to be decoded again in another encoding.
      */
-    private void checkForDamage(Set<String> corrupt) {
+    private void checkForDamage(Set<String> corrupt, Stream<SqlSource> embedded) {
+        Map<String, List<SqlSource>> statements = embedded.collect(Collectors.groupingBy(SqlSource::path));
         for (TextFile file : ledger.analysedFiles()) {
             boolean isSql = executed.contains(file.path());
             if (isSql) {
                 DamagedText.encoding(file).ifPresent(ledger::unread);
+            } else {
+                DamagedText.names(file, statements.getOrDefault(file.path(), List.of()))
+                        .ifPresent(ledger::unread);
             }
             // Skip files that failed to parse: they are already reported, and conflict markers may be the cause.
             if (!corrupt.contains(file.path()) && !file.extension().equals("java")) {
@@ -335,7 +346,10 @@ public final class InputReader {
         return files.getOrDefault(kind, List.of());
     }
 
-    private List<SqlSource> sources(TextFile file, InitScripts init) {
-        return init.sources(file, ledger.project().filter(file.file(), SqlText.of(file.text())), dialects);
+    private List<SqlSource> withHiddenSettings(List<SqlSource> sources) {
+        return sources.stream()
+                .map(each ->
+                        ledger.settingsFiles().contains(each.path()) ? SqlInSettings.withHiddenLiterals(each) : each)
+                .toList();
     }
 }

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param excluded the files and parts that were skipped on purpose, each with the reason
  * @param unread the files and parts that could not be analysed
  * @param texts the text of each loaded file by its path
+ * @param settingsFiles the paths of the files that may hold secrets
  * @param tools where the Flyway and Liquibase migrations are kept
  * @param names the settings that decide the real names of tables
  */
@@ -44,6 +45,7 @@ public record Inputs(
         Map<String, InputLedger.Exclusion> excluded,
         List<UnreadPart> unread,
         Map<String, String> texts,
+        Set<String> settingsFiles,
         MigrationTools tools,
         NameSettings names) {
 
@@ -60,6 +62,7 @@ public record Inputs(
         excluded = Map.copyOf(excluded);
         unread = List.copyOf(unread);
         texts = Map.copyOf(texts);
+        settingsFiles = Set.copyOf(settingsFiles);
     }
 
     /** Returns Flyway's undo migrations and Liquibase's rollbacks. */
@@ -104,6 +107,7 @@ public record Inputs(
                 excluded,
                 parts,
                 texts,
+                settingsFiles,
                 tools,
                 names);
     }

@@ -1,7 +1,7 @@
 package dev.fencing.process;
 
-import dev.fencing.input.format.TextFile;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.input.format.TextFile;
 import dev.fencing.source.JavaFile;
 import dev.fencing.source.SourceDeclarations;
 import java.io.IOException;

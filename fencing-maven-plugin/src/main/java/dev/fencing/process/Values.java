@@ -1,6 +1,5 @@
 package dev.fencing.process;
 
-import dev.fencing.input.file.Glob;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableIndex;
 import java.io.ByteArrayOutputStream;

@@ -34,6 +34,11 @@ public final class Lines {
         return new Lines(text, Arrays.copyOf(starts, count));
     }
 
+    /** Returns the same positions, with spaces for the text. */
+    Lines blank() {
+        return new Lines(" ".repeat(text.length()), starts);
+    }
+
     /** The line that holds {@code offset}, counted from 1. An offset past the end is on the last line. */
     public int line(int offset) {
         int found = Arrays.binarySearch(starts, clamp(offset));

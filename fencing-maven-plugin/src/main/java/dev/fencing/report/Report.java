@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -68,10 +67,17 @@ public record Report(
      * @param texts the text of each file by its path
      */
     public static Report of(CheckResult result, Map<String, String> texts, Coverage coverage) {
+        return of(result, texts, Set.of(), coverage);
+    }
+
+    /** The same, if some files may hold secrets. Neither the report nor a baseline quotes their lines. */
+    public static Report of(CheckResult result, Map<String, String> texts, Set<String> unquoted, Coverage coverage) {
         Overrides overrides = coverage.overrides();
         Set<String> excluded = overrides.excludedPaths();
-        Function<String, Lines> lines = perFile(texts, (path, text) -> Lines.of(text));
-        Function<String, Fingerprints> fingerprints = perFile(texts, Fingerprints::new);
+        Function<String, Lines> lines = perFile(
+                texts, (path, text) -> unquoted.contains(path) ? Lines.of(text).blank() : Lines.of(text));
+        Function<String, Fingerprints> fingerprints =
+                perFile(texts, (path, text) -> new Fingerprints(path, text, !unquoted.contains(path)));
         List<ReportedFinding> findings = result.findings().stream()
                 .filter(f -> overrides.severity(f) != Severity.OFF && !excluded.contains(f.path()))
                 .distinct()
@@ -223,11 +229,8 @@ public record Report(
         return findings.stream().filter(f -> f.severity() == severity).count();
     }
 
-    private static <T> Function<String, T> perFile(
-            Map<String, String> texts, BiFunction<String, String, T> compute) {
+    private static <T> Function<String, T> perFile(Map<String, String> texts, BiFunction<String, String, T> compute) {
         Map<String, T> cache = new HashMap<>();
-        return path -> cache.computeIfAbsent(
-                path,
-                key -> compute.apply(key, texts.getOrDefault(key, "")));
+        return path -> cache.computeIfAbsent(path, key -> compute.apply(key, texts.getOrDefault(key, "")));
     }
 }

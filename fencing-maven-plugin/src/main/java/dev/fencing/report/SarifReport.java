@@ -1,10 +1,10 @@
 package dev.fencing.report;
 
-import java.net.URLEncoder;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.allowance.Offer;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,8 +26,6 @@ public final class SarifReport {
 
     /** Also written, so that code hosts keep matching the alerts that they already have. */
     static final String LEGACY_FINGERPRINT = "fencingStatement/v1";
-
-
 
     private static final String SCHEMA =
             "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
@@ -242,7 +240,9 @@ public final class SarifReport {
 
     /** Returns the path as a relative URI. Colons are escaped too, so that no part is taken for a scheme. */
     static String uri(String path) {
-        return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("+", "%20").replace("%2F", "/");
+        return URLEncoder.encode(path, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
     }
 
     private static String uri(String file, String prefix) {

@@ -1,5 +1,6 @@
 package dev.fencing.rule.allowance;
 
+import dev.fencing.sql.SqlText;
 import dev.fencing.sql.lex.Characters;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
@@ -31,7 +32,8 @@ public record AllowanceComment(
     private static final Pattern BECAUSE = Pattern.compile("\\bbecause\\b", Pattern.CASE_INSENSITIVE);
 
     /** Returns all allowance comments in order, including misspelt ones and those in routine bodies. */
-    public static List<AllowanceComment> in(String text) {
+    public static List<AllowanceComment> in(SqlText sql) {
+        String text = sql.text();
         List<AllowanceComment> found = new ArrayList<>();
         Matcher keyword = KEYWORD.matcher(text);
         int from = 0;
@@ -42,7 +44,7 @@ public record AllowanceComment(
                 boolean block = text.startsWith("/*", commentStart);
                 int close = block ? text.indexOf("*/", from) : Characters.endOfLine(text, from, text.length());
                 int end = close < 0 ? text.length() : block ? close + 2 : close;
-                String rest = text.substring(from, close < 0 ? text.length() : close);
+                SqlText rest = sql.slice(from, close < 0 ? text.length() : close);
                 found.add(parse(commentStart, end, keyword.group(1), keyword.group(2), keyword.group(3), rest));
                 from = end;
             }
@@ -79,11 +81,12 @@ public record AllowanceComment(
     }
 
     private static AllowanceComment parse(
-            int start, int end, String prefix, String separator, String verb, String rest) {
+            int start, int end, String prefix, String separator, String verb, SqlText terms) {
+        String rest = terms.text();
         boolean file = verb.equalsIgnoreCase("allow-file");
         Matcher because = BECAUSE.matcher(rest);
         boolean hasReason = because.find();
-        String reason = hasReason ? rest.substring(because.end()).strip() : "";
+        String reason = hasReason ? terms.shown(because.end(), rest.length()).strip() : "";
         String beforeReason = hasReason ? rest.substring(0, because.start()) : rest;
         Optional<String> date = Optional.empty();
         Matcher until = UNTIL.matcher(beforeReason);

@@ -1,12 +1,12 @@
 package dev.fencing.rule.allowance;
 
-import dev.fencing.sql.lex.Characters;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.parse.SortedLists;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.lex.Characters;
 import dev.fencing.sql.script.Statement;
 import dev.fencing.write.Write;
 import java.util.Comparator;

@@ -52,7 +52,7 @@ public final class Allowances {
             Declarations declarations,
             LocalDate today,
             SqlOrigin origin) {
-        List<AllowanceComment> comments = AllowanceComment.in(script.text().text());
+        List<AllowanceComment> comments = AllowanceComment.in(script.text());
         return comments.isEmpty()
                 ? Exemptions.NONE
                 : new Allowances(script, declarations, today, origin).applyAll(comments, results);

@@ -38,7 +38,7 @@ public final class SharedAllowances {
         Map<String, Integer> occurrences = new HashMap<>();
         for (SqlSource text : texts) {
             Set<String> positions = new HashSet<>();
-            AllowanceComment.in(text.text().text())
+            AllowanceComment.in(text.text())
                     .forEach(comment ->
                             positions.add(position(text.path(), text.text().sourceOffset(comment.start()))));
             positions.forEach(position -> occurrences.merge(position, 1, Integer::sum));

@@ -150,7 +150,7 @@ public final class UnreadPartCheck {
     }
 
     private void report(UnreadPart part, Rule rule, Optional<TableName> table, String consequence) {
-        for (AllowanceComment comment : AllowanceComment.in(part.comments().text())) {
+        for (AllowanceComment comment : AllowanceComment.in(part.comments())) {
             AllowanceTerms allowance = comment.terms();
             Optional<String> problem = comment.problem(tables.declarations(), today);
             if (problem.isEmpty() && !allowance.covers(table.stream().toList())) {

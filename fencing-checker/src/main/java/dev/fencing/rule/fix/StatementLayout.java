@@ -98,7 +98,7 @@ record StatementLayout(Tokens tokens, TokenCursor cursor) {
     }
 
     String written(Token token) {
-        return tokens.text().text().substring(token.start(), token.end());
+        return tokens.text().shown(token.start(), token.end());
     }
 
     boolean isNamed(int index, String name) {

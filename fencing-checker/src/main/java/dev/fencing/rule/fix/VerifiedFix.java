@@ -65,8 +65,9 @@ record VerifiedFix(String statement, List<Edit> edits) {
         for (List<Edit> candidate : candidates.subList(0, Math.min(MAX_CANDIDATES, candidates.size()))) {
             Tokens corrected = Lexer.tokens(applyEdits(whole, Edits.sorted(candidate)), dialect);
             if (areCorrect(WriteFinder.writesIn(corrected, write.writeScope(), dialect), write, isCorrect)) {
+                Tokens shown = Lexer.tokens(corrected.text().withPlaceholders(), dialect);
                 return Optional.of(new VerifiedFix(
-                        wording.escaped(format(corrected, indentation(whole), wording)),
+                        wording.escaped(format(shown, indentation(whole), wording)),
                         toSourceEdits(write.at().text(), worded(candidate, dialect, wording))));
             }
         }

@@ -84,7 +84,7 @@ public final class SqlColumns {
                         ? SurveyedStatement.Kind.INSERT
                         : stores.isEmpty() ? SurveyedStatement.Kind.DELETE : SurveyedStatement.Kind.UPDATE,
                 new SurveyedStatement.Source(
-                        update.path(), update.start(), method, all.asWritten().replace(SqlText.HOLE, '…')),
+                        update.path(), update.start(), method, all.shown().replace(SqlText.HOLE, '…')),
                 stores,
                 Stream.concat(tests().stream(), others.stream()).toList());
     }

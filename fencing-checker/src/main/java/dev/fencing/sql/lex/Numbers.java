@@ -1,6 +1,5 @@
 package dev.fencing.sql.lex;
 
-
 /** Scans tokens that start with a digit: numbers, and names such as MySQL's {@code 2fa_code}. */
 final class Numbers {
 

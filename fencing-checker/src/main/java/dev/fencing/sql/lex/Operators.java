@@ -1,6 +1,5 @@
 package dev.fencing.sql.lex;
 
-
 /** Finds the end of an operator or punctuation mark. */
 final class Operators {
 

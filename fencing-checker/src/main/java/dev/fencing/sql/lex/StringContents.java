@@ -28,7 +28,7 @@ public record StringContents(String text, Dialect dialect, StringContents.Sink s
 
                     @Override
                     public void resolved(String decoded, int at) {
-                        content.appendAt(decoded, text.sourceOffset(at));
+                        content.appendFor(decoded, text, at);
                     }
                 })
                 .decode(string.start(), string.end());

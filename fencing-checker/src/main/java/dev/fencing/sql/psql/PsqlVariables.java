@@ -148,7 +148,12 @@ public final class PsqlVariables {
             return;
         }
         substituted.append(script.slice(copied, token.start()));
-        substituted.appendWithHoles(value, script.sourceOffset(token.start()));
+        SqlText inserted = SqlText.builder()
+                .appendWithHoles(value, script.sourceOffset(token.start()))
+                .build();
+        // The variable may have been set to a placeholder.
+        boolean mayBeSecret = script.hasFilledPart(0, token.start());
+        substituted.append(mayBeSecret ? inserted.writtenAs(script.shown(token.start(), token.end())) : inserted);
         copied = token.end();
         filled += length + 1;
     }

@@ -99,7 +99,8 @@ public final class ModuleReports {
             requireSomething(module, coverage, foreign);
         }
         texts.putAll(refused.texts());
-        return Report.of(result.and(old), texts, coverage).withEntryPoints(found.entryPoints(), texts);
+        return Report.of(result.and(old), texts, module.inputs().settingsFiles(), coverage)
+                .withEntryPoints(found.entryPoints(), texts);
     }
 
     private List<Inputs> others(LoadedModule module) {

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /** The migrations and seed data that tests add to those of the application. The checks do not read them otherwise. */
 record TestResources(CheckConfig config) {
 
-    private static final Pattern SWITCH = Pattern.compile("(?im)^[^#!\\n]{0,80}allow-?fixtures\\s*+[:=][\\s\"']*+true");
+    private static final Pattern SWITCH =
+            Pattern.compile("(?im)^[^#!\\n]{0,80}allow-?fixtures\\s*+[:=][\\s\"']*+(?:true|on|yes|1)\\b");
 
     /** With these settings a migration tool opens its own connections, which the test switch does not reach. */
     private static final Pattern OWN_CONNECTIONS =

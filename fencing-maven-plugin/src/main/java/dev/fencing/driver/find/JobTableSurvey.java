@@ -77,7 +77,7 @@ public final class JobTableSurvey {
                 update.table()
                         + update.path()
                         + update.start()
-                        + update.statement().asWritten(),
+                        + update.statement().shown(),
                 update);
     }
 

@@ -23,8 +23,8 @@ final class JavaCallers {
                 .filter(each ->
                         each.name().equals(declaring.name()) || each.uses().contains(declaring.name()))
                 .flatMap(each -> sources.computeIfAbsent(each.name(), name -> read(each)).stream())
-                .anyMatch(file -> file.text().indexOf(method + "(", 0) >= 0
-                        || file.text().indexOf("::" + method, 0) >= 0);
+                .anyMatch(file ->
+                        file.text().indexOf(method + "(", 0) >= 0 || file.text().indexOf("::" + method, 0) >= 0);
     }
 
     private static List<TextFile> read(ModuleConfig module) {

@@ -55,8 +55,7 @@ public record KotlinFiles(
                     isCalledFromJava);
             if (result instanceof Decompiled done) {
                 decompiled.put(path, done);
-                sources.add(
-                        new TextFile(file, path, done.java(), OptionalInt.empty(), StandardCharsets.UTF_8));
+                sources.add(new TextFile(file, path, done.java(), OptionalInt.empty(), StandardCharsets.UTF_8));
             } else if (result instanceof KotlinCompilation.Unreadable not) {
                 unread.put(
                         path,
@@ -110,7 +109,6 @@ public record KotlinFiles(
                 .filter(each -> each.path().equals(path) && each.start() == 0)
                 .findFirst()
                 .map(each -> new UnreadPart(kind, path, 0, each.end(), each.content(), each.comments(), reason, remedy))
-                .orElseGet(
-                        () -> new UnreadPart(kind, path, 0, 0, "", LineComments.header(""), reason, remedy));
+                .orElseGet(() -> new UnreadPart(kind, path, 0, 0, "", LineComments.header(""), reason, remedy));
     }
 }

@@ -1,12 +1,12 @@
 package dev.fencing.driver.verdict;
 
-import dev.fencing.input.format.TextFile;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.baseline.SourceMethods;
 import dev.fencing.baseline.SourceView;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedSite;
 import dev.fencing.rule.WriteSite;
@@ -144,7 +144,9 @@ public final class BuildView implements SourceView {
     private String read(String path) {
         Optional<Path> file = file(path).filter(Files::isRegularFile);
         try {
-            return file.isEmpty() ? "" : TextFile.read(file.get(), path, StandardCharsets.UTF_8).text();
+            return file.isEmpty()
+                    ? ""
+                    : TextFile.read(file.get(), path, StandardCharsets.UTF_8).text();
         } catch (IOException e) {
             throw new ConfigurationException(
                     "Cannot read " + path + ", which the baseline names: " + e.getMessage() + ".");

@@ -7,11 +7,12 @@ import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.PropertiesFile;
-import dev.fencing.xml.SyntaxException;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.YamlFile;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
+import dev.fencing.text.BootValues;
+import dev.fencing.xml.SyntaxException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +26,6 @@ import java.util.stream.Stream;
  * values. There is one map for each document in the file. Lists become comma-separated values.
  */
 final class ConfigFile {
-
-    private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^(?=[#!]---\\s*$)");
 
     /** The other groups of settings that the checks read. */
     private static final Pattern READ_SETTINGS =
@@ -42,28 +41,29 @@ final class ConfigFile {
     }
 
     static List<Map<String, Setting>> read(
-            TextFile file, InputLedger ledger, Consumer<String> unreadable, Consumer<String> warnings) {
+            TextFile file, String format, InputLedger ledger, Consumer<String> unreadable, Consumer<String> warnings) {
         ConfigFile reader = new ConfigFile(file, ledger);
         try {
-            switch (file.extension()) {
+            switch (format) {
                 case "yml", "yaml" ->
                     YamlFile.read(file.text(), false).forEach(root -> reader.yaml(reader.newDocument(), "", root));
                 case "toml" -> reader.toml(new TomlMapper().readTree(file.text()));
                 default -> reader.properties();
             }
         } catch (SyntaxException e) {
-            unreadable.accept(reader.recordSyntaxError(e.offset(), String.valueOf(e.getMessage()), warnings));
+            unreadable.accept(reader.recordSyntaxError(e.offset(), warnings));
         } catch (JsonProcessingException e) {
             unreadable.accept(reader.recordSyntaxError(
-                    e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(),
-                    e.getOriginalMessage(),
-                    warnings));
+                    e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(), warnings));
         }
         return reader.documents;
     }
 
-    /** Reports the file if its settings may matter, and returns the error as {@code path:line: reason}. */
-    private String recordSyntaxError(int offset, String why, Consumer<String> warnings) {
+    /**
+     * Reports the file if its settings may matter, and returns the place of the error as {@code path:line}. The
+     * parser's message is left out, because it may quote a password.
+     */
+    private String recordSyntaxError(int offset, Consumer<String> warnings) {
         int at = Math.max(0, Math.min(offset, file.text().length()));
         boolean migrations = Stream.of("flyway", "liquibase")
                 .anyMatch(tool -> file.text().contains(tool) || file.name().contains(tool));
@@ -73,19 +73,18 @@ final class ConfigFile {
                             UnreadPart.Kind.EXECUTED,
                             "",
                             "This file configures " + (migrations ? "migrations" : "the database")
-                                    + " and cannot be parsed: " + why + ".",
+                                    + " and cannot be parsed.",
                             "Correct the syntax."));
         } else {
-            warnings.accept(
-                    "The settings in " + file.path() + " are not read, because it cannot be parsed: " + why + ".");
+            warnings.accept("The settings in " + file.path() + " are not read, because it cannot be parsed at line "
+                    + file.line(at) + ".");
         }
-        return file.path() + ":"
-                + (1 + file.text().chars().limit(at).filter(c -> c == '\n').count()) + ": " + why;
+        return file.path() + ":" + file.line(at);
     }
 
     private void properties() {
         int start = 0;
-        for (String text : DOCUMENT_SEPARATOR.split(file.text(), -1)) {
+        for (String text : BootValues.DOCUMENT_SEPARATOR.split(file.text(), -1)) {
             Map<String, Setting> document = newDocument();
             for (Map.Entry<String, SqlText> entry : PropertiesFile.entries(text)) {
                 put(

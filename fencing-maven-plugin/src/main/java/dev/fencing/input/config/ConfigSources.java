@@ -1,7 +1,6 @@
 package dev.fencing.input.config;
 
 import dev.fencing.input.file.FileTree;
-import dev.fencing.input.file.IncludedFiles;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.TextFile;
@@ -14,9 +13,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -43,6 +42,8 @@ public final class ConfigSources {
     /** Quarkus puts the profiles before a key: {@code %dev,prod.quarkus.flyway.locations}. */
     private static final Pattern KEY_OF_PROFILES = Pattern.compile("%([^.]++)\\.(.+)");
 
+    private static final Pattern QUARKUS_KEY = Pattern.compile("(?m)^(?:%[^.]++\\.)?quarkus\\.");
+
     /** The settings that name further configuration files of a tool. */
     private static final List<String> TOOL_FILES =
             List.of("flyway.configFiles", "flyway.configFile", "liquibase.propertyFile");
@@ -58,14 +59,15 @@ public final class ConfigSources {
     private final List<Map<String, Setting>> documents = new ArrayList<>();
 
     private final List<String> unreadable = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final ConfigImports imports;
 
     /**
      * A project's settings.
      *
      * @param documents the settings of each document alone
      * @param configurations the settings of each document, completed with the others that apply in its profile
-     * @param unreadable the files that cannot be parsed, each as {@code path:line: reason}
+     * @param unreadable the files that cannot be parsed, each as {@code path:line}
      * @param warnings about the files whose settings are unknown, and that have no finding
      */
     public record Result(
@@ -76,6 +78,7 @@ public final class ConfigSources {
 
     private ConfigSources(InputLedger ledger) {
         this.ledger = ledger;
+        this.imports = new ConfigImports(ledger, warnings::add);
     }
 
     /**
@@ -93,7 +96,7 @@ public final class ConfigSources {
                 .sorted(Comparator.comparing((Path file) -> name(file).contains("-"))
                         .thenComparing(Path::toString))
                 .forEach(file -> sources.add(
-                        file,
+                        sources.locate(file),
                         name(file).startsWith("liquibase"),
                         NAME.matcher(name(file)).replaceFirst("$1"),
                         Optional.empty()));
@@ -108,6 +111,18 @@ public final class ConfigSources {
         List<Map<String, Setting>> configurations = Profiles.configurations(sources.ofProfiles);
         return new Result(
                 sources.resolved(), configurations, List.copyOf(sources.unreadable), List.copyOf(sources.warnings));
+    }
+
+    /** Quarkus and Flyway read their properties as UTF-8. Only its keys tell that a file is one of Quarkus. */
+    private ConfigLocation locate(Path file) {
+        ConfigLocation location = ConfigLocation.of(file);
+        boolean isUtf8 = location.format().equals("properties")
+                && (name(file).startsWith("flyway")
+                        || name(file).startsWith("microprofile")
+                        || ledger.load(file)
+                                .filter(text -> QUARKUS_KEY.matcher(text.text()).find())
+                                .isPresent());
+        return isUtf8 ? location.inUtf8() : location;
     }
 
     /** In any other folder, such a name is that of data or of a deployment descriptor. */
@@ -133,11 +148,12 @@ public final class ConfigSources {
      *
      * @param isLiquibaseFile whether it is Liquibase's own file, whose keys may omit the prefix {@code liquibase.}
      */
-    private void add(Path path, boolean isLiquibaseFile, String profile, Optional<Profiles.Document> importer) {
-        if (!seen.add(new Visit(path, profile))) {
+    private void add(
+            ConfigLocation file, boolean isLiquibaseFile, String profile, Optional<Profiles.Document> importer) {
+        if (!seen.add(new Visit(file.path(), profile))) {
             return;
         }
-        for (Map<String, Setting> document : parsed.computeIfAbsent(path, any -> parse(path, isLiquibaseFile))) {
+        for (Map<String, Setting> document : parsed.computeIfAbsent(file.path(), any -> parse(file, isLiquibaseFile))) {
             List<String> activated = Stream.of("spring.config.activate.on-profile", "spring.profiles")
                     .flatMap(key -> Stream.ofNullable(document.get(key)))
                     .flatMap(setting -> setting.items().stream())
@@ -158,19 +174,33 @@ public final class ConfigSources {
         }
     }
 
-    private List<Map<String, Setting>> parse(Path path, boolean isLiquibaseFile) {
+    private List<Map<String, Setting>> parse(ConfigLocation location, boolean isLiquibaseFile) {
         List<Map<String, Setting>> own = new ArrayList<>();
-        ledger.load(path).ifPresent(file -> {
-            ledger.analysed(file);
-            for (Map<String, Setting> document : ConfigFile.read(file, ledger, unreadable::add, warnings::add)) {
+        ledger.load(location.path(), Optional.of(location.encoding())).ifPresent(file -> {
+            ledger.analysedSettings(file);
+            for (Map<String, Setting> document :
+                    ConfigFile.read(file, location.format(), ledger, unreadable::add, warnings::add)) {
                 Map<String, Setting> prefixed = new HashMap<>();
                 document.forEach((key, value) ->
                         prefixed.put(isLiquibaseFile && !key.contains("liquibase.") ? "liquibase." + key : key, value));
                 own.add(prefixed);
             }
+            warnOfEncoding(file, own);
         });
         documents.addAll(own);
         return own;
+    }
+
+    /** A NUL character comes from UTF-16 without a byte order mark. */
+    private void warnOfEncoding(TextFile file, List<Map<String, Setting>> settings) {
+        boolean hasMisreadValue = file.malformed().isPresent()
+                && settings.stream()
+                        .flatMap(document -> document.values().stream())
+                        .anyMatch(setting -> setting.value().indexOf('\uFFFD') >= 0);
+        if (hasMisreadValue || file.text().indexOf('\0') >= 0) {
+            warnings.add("The settings in " + file.path() + " are misread, because its encoding is not "
+                    + file.encoding() + ". Save it in that encoding.");
+        }
     }
 
     private void addDocument(String profile, Map<String, Setting> settings, Optional<Profiles.Document> importer) {
@@ -181,18 +211,27 @@ public final class ConfigSources {
                 });
         document.settings().putAll(settings);
         for (String key : TOOL_FILES) {
-            named(settings, key).forEach(file -> add(file, key.startsWith("liquibase"), profile, Optional.empty()));
+            Optional.ofNullable(settings.get(key)).stream()
+                    .flatMap(setting -> imports.ofTool(key, setting).stream())
+                    .forEach(file -> add(file, key.startsWith("liquibase"), profile, Optional.empty()));
         }
-        for (Path file :
-                IMPORTS.stream().flatMap(key -> named(settings, key).stream()).toList()) {
-            add(file, false, profile, Optional.of(document));
-            Pattern variant = Pattern.compile(Pattern.quote(name(file).replaceFirst("\\.[^.]*$", "")) + "-(.+)\\."
-                    + Pattern.quote(TextFile.extension(name(file))));
-            for (Path other : filesIn(file.resolveSibling("")).sorted().toList()) {
-                Matcher name = variant.matcher(name(other));
-                if (name.matches()) {
-                    add(other, false, name.group(1), Optional.of(document));
-                }
+        for (String key : IMPORTS) {
+            Optional.ofNullable(settings.get(key)).stream()
+                    .flatMap(setting -> imports.ofApplication(key, setting).stream())
+                    .forEach(file -> addWithVariants(file, profile, document));
+        }
+    }
+
+    private void addWithVariants(ConfigLocation file, String profile, Profiles.Document importer) {
+        add(file, false, profile, Optional.of(importer));
+        // The profile stands before the format's extension, or at the end of a name that lacks it.
+        String extension = TextFile.extension(file.name()).equals(file.format()) ? "." + file.format() : "";
+        String stem = file.name().substring(0, Math.max(0, file.name().length() - extension.length()));
+        Pattern variant = Pattern.compile(Pattern.quote(stem) + "-(.+)" + Pattern.quote(extension));
+        for (Path other : filesIn(file.path().resolveSibling("")).sorted().toList()) {
+            Matcher name = variant.matcher(name(other));
+            if (name.matches()) {
+                add(file.at(other), false, name.group(1), Optional.of(importer));
             }
         }
     }
@@ -200,7 +239,7 @@ public final class ConfigSources {
     private void addPom() {
         for (Map<String, String> plugin : ledger.project().plugins()) {
             ledger.load(ledger.project().folder().resolve("pom.xml")).ifPresent(pom -> {
-                ledger.analysed(pom);
+                ledger.analysedSettings(pom);
                 Map<String, Setting> document = new HashMap<>();
                 plugin.forEach((key, value) -> {
                     int element = pom.text().indexOf(key.substring(key.lastIndexOf('.') + 1) + ">");
@@ -217,31 +256,6 @@ public final class ConfigSources {
                 addDocument("", document, Optional.empty());
             });
         }
-    }
-
-    /**
-     * Returns the files that a setting such as {@code spring.config.import} names. A missing file causes no finding:
-     * such files usually hold credentials and are kept out of version control.
-     */
-    private List<Path> named(Map<String, Setting> document, String key) {
-        List<Path> all = new ArrayList<>();
-        for (String name :
-                Optional.ofNullable(document.get(key)).map(Setting::items).orElse(List.of())) {
-            IncludedFiles files = new IncludedFiles(ledger, List.of());
-            String location = name.replaceFirst("^optional:", "");
-            // Boot looks for an import without a prefix beside the file that names it.
-            List<Path> beside = key.startsWith("spring.") && !location.contains(":") && !location.startsWith("/")
-                    ? files.referenced(
-                            Objects.requireNonNull(document.get(key)).origin().file(), location, true)
-                    : List.of();
-            List<Path> found = (beside.isEmpty() ? files.configured(name) : beside)
-                    .stream().filter(Files::isRegularFile).toList();
-            all.addAll(found);
-            if (found.isEmpty()) {
-                ledger.exclude(key, "configuration from outside the project");
-            }
-        }
-        return all;
     }
 
     /**

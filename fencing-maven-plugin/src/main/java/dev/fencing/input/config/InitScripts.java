@@ -13,6 +13,7 @@ import dev.fencing.sql.SqlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,9 @@ public final class InitScripts {
     /** The configurations that run each script. */
     private final Map<Path, List<Settings>> runs = new LinkedHashMap<>();
 
+    /** The encoding that {@code spring.sql.init.encoding} gives each script. */
+    private final Map<Path, String> encodings = new HashMap<>();
+
     public InitScripts(List<Map<String, Setting>> configurations, InputLedger ledger) {
         for (Settings settings : Settings.of("sql.init", configurations)) {
             for (String kind : List.of("schema", "data")) {
@@ -55,6 +59,9 @@ public final class InitScripts {
                                         .replaceAll("*")),
                                 ledger));
                 files.ifPresent(named::addAll);
+                settings.value("encoding")
+                        .ifPresent(encoding -> files.orElseGet(() -> usual(kind, settings, ledger))
+                                .forEach(file -> encodings.putIfAbsent(file, encoding)));
                 // Without any setting, the usual scripts run only on an embedded database.
                 boolean isSet = Stream.of("mode", "separator")
                         .anyMatch(name -> settings.option(name).isPresent());
@@ -86,7 +93,11 @@ public final class InitScripts {
     }
 
     /** Returns a script with semicolons for its separators, once for each separator that it runs with. */
-    public List<SqlSource> sources(TextFile file, SqlText text, DialectChoice dialects) {
+    public List<SqlSource> sources(TextFile discovered, InputLedger ledger, DialectChoice dialects) {
+        TextFile file = ledger.load(discovered.file(), Optional.ofNullable(encodings.get(discovered.file())))
+                .orElse(discovered);
+        ledger.analysed(file);
+        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.text()));
         if (!runs.containsKey(file.file())) {
             return List.of(new SqlSource(file.path(), text, dialects.of(file.path(), text, ScriptRunner.CLIENT)));
         }
@@ -97,7 +108,11 @@ public final class InitScripts {
             SqlText split = Separators.withSemicolons(text, tokens(text, separator, SKIPPED));
             Dialect dialect = FormerSplits.addTo(
                     read.apply(split).dialect(),
-                    () -> formerTexts(text, separator, split).map(read));
+                    () -> formerTexts(
+                                    ledger.project().filter(file.file(), SqlText.of(discovered.text())),
+                                    separator,
+                                    split)
+                            .map(read));
             sources.add(new SqlSource(file.path(), split, dialect));
         }
         return List.copyOf(sources);
@@ -115,8 +130,7 @@ public final class InitScripts {
     /** Spring splits a script at its line ends if it finds no separator. */
     private static String tokens(SqlText text, String separator, String skipped) {
         String tokens = atSeparator(separator, skipped);
-        boolean isFound =
-                Pattern.compile(tokens).matcher(text.text()).results().anyMatch(each -> each.start(1) >= 0);
+        boolean isFound = Pattern.compile(tokens).matcher(text.text()).results().anyMatch(each -> each.start(1) >= 0);
         return isFound || separator.equals(WHOLE_SCRIPT) ? tokens : "(?s)" + LINE_ENDS + skipped;
     }
 
@@ -126,7 +140,8 @@ public final class InitScripts {
 
     /**
      * Returns the texts that earlier releases read instead of today's, because their baselines hash those. The first
-     * releases ignored the separator, later ones replaced it, and 0.13.0 also split at line ends.
+     * releases ignored the separator, later ones replaced it, and 0.13.0 also split at line ends. All ignored the
+     * script's encoding.
      */
     private static Stream<SqlText> formerTexts(SqlText text, String separator, SqlText today) {
         String skipped = Separators.FORMERLY_SKIPPED;
@@ -136,8 +151,7 @@ public final class InitScripts {
                         Pattern.compile(tokens),
                         token -> Optional.ofNullable(token.group(1))
                                 .map(mark -> mark.equals(separator) ? ";" : ";" + mark)));
-        return Stream.concat(Stream.of(text), split)
-                .filter(each -> !each.text().equals(today.text()));
+        return Stream.concat(Stream.of(text), split).filter(each -> !each.text().equals(today.text()));
     }
 
     private static List<Path> usual(String kind, Settings settings, InputLedger ledger) {

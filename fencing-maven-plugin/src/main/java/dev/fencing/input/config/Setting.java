@@ -2,8 +2,8 @@ package dev.fencing.input.config;
 
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
+import dev.fencing.text.BootValues;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -15,8 +15,6 @@ import java.util.stream.Stream;
  */
 public record Setting(String value, Region origin, boolean inherited) {
 
-    private static final Pattern WITH_DEFAULT = Pattern.compile("\\$\\{[^{}:]++:([^{}]*+)}");
-
     Setting withValue(String other) {
         return new Setting(other, origin, inherited);
     }
@@ -27,7 +25,9 @@ public record Setting(String value, Region origin, boolean inherited) {
      */
     public void recordMissing(String what, InputLedger ledger) {
         if (inherited) {
-            ledger.exclude(origin.file().path() + "::" + value, "configured for all modules, and not in this one");
+            ledger.exclude(
+                    origin.file().path() + "::" + Region.withoutUrls(value),
+                    "configured for all modules, and not in this one");
         } else {
             ledger.unread(origin.missing(what));
         }
@@ -42,7 +42,7 @@ public record Setting(String value, Region origin, boolean inherited) {
      * Returns the value with each placeholder that has a default replaced by it: {@code ${DIR:db}} becomes {@code db}.
      */
     public String withDefaults() {
-        return WITH_DEFAULT.matcher(value).replaceAll("$1").strip();
+        return BootValues.withDefaults(value);
     }
 
     /** Returns the items of a comma-separated value. */

@@ -1,12 +1,12 @@
 package dev.fencing.input.file;
 
-import dev.fencing.xml.SyntaxException;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.XmlEntities;
-import dev.fencing.xml.XmlFile;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
+import dev.fencing.xml.SyntaxException;
 import dev.fencing.xml.XmlComments;
+import dev.fencing.xml.XmlFile;
 import dev.fencing.xml.XmlNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,11 +14,14 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -36,6 +39,7 @@ public final class InputLedger {
     private final Project project;
     private final Map<String, TextFile> analysed = new TreeMap<>();
     private final Map<String, TextFile> loaded = new HashMap<>();
+    private final Set<String> settings = new HashSet<>();
     private final Map<String, Exclusion> excluded = new TreeMap<>();
     private final Map<String, UnreadPart> unread = new LinkedHashMap<>();
 
@@ -77,18 +81,22 @@ public final class InputLedger {
         return Optional.ofNullable(loaded.get(path(file))).or(() -> decode(file, encoding));
     }
 
-    /** Like {@link #load(Path)}, but uses the encoding that Flyway or Liquibase is configured with, if one is given. */
+    /** Like {@link #load(Path)}, but in the encoding that the file's own tool reads. */
+    public Optional<TextFile> load(Path file, Charset charset) {
+        return Optional.ofNullable(loaded.get(path(file)))
+                .filter(known -> known.encoding().equals(charset))
+                .or(() -> decode(file, charset));
+    }
+
+    /** The same for the encoding that a setting names, if there is one. */
     public Optional<TextFile> load(Path file, Optional<String> declared) {
         if (declared.isEmpty()) {
             return load(file);
         }
         try {
-            Charset charset = Charset.forName(declared.get());
-            return Optional.ofNullable(loaded.get(path(file)))
-                    .filter(known -> known.encoding().equals(charset))
-                    .or(() -> decode(file, charset));
+            return load(file, Charset.forName(declared.get()));
         } catch (IllegalArgumentException unknown) {
-            inaccessible(file, "its configured encoding " + declared.get() + " is unknown");
+            inaccessible(file, "its configured encoding is unknown");
             return Optional.empty();
         }
     }
@@ -111,6 +119,16 @@ public final class InputLedger {
     public void analysed(TextFile file) {
         analysed.put(file.path(), file);
         loaded.put(file.path(), file);
+    }
+
+    /** The same for a file of settings. It may hold secrets, so reports quote none of its lines. */
+    public void analysedSettings(TextFile file) {
+        analysed(file);
+        settings.add(file.path());
+    }
+
+    public Set<String> settingsFiles() {
+        return Collections.unmodifiableSet(settings);
     }
 
     public boolean isAnalysed(String path) {
@@ -156,17 +174,15 @@ public final class InputLedger {
 
     /**
      * Records that a syntax error prevented the analysis of a file from the offset {@code from} to its end. It is used
-     * for files that may or may not hold SQL, such as general YAML or XML files.
+     * for files that may or may not hold SQL, such as general YAML or XML files. Those may hold secrets too, which the
+     * parser's message could quote.
      */
     public void unparsed(TextFile file, int from, SyntaxException error) {
-        unread(Region.of(
-                        file,
-                        Math.min(from, file.text().length()),
-                        file.text().length())
+        analysedSettings(file);
+        unread(Region.of(file, Math.min(from, file.text().length()), file.text().length())
                 .unread(
                         UnreadPart.Kind.UNKNOWN,
-                        "This file cannot be parsed: "
-                                + String.valueOf(error.getMessage()).replaceFirst("\\.$", "") + ".",
+                        "This file cannot be parsed at line " + file.line(error.offset()) + ".",
                         "Correct the syntax."));
     }
 

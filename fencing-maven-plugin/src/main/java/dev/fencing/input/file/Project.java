@@ -72,7 +72,7 @@ public record Project(
     public SqlText filter(Path file, SqlText text) {
         for (ResourceDirectory directory : resources) {
             if (directory.tokens().isPresent() && directory.contains(file)) {
-                return text.replace(
+                return text.fillIn(
                         directory.tokens().get(), token -> Optional.ofNullable(properties.get(token.group(1))));
             }
         }

@@ -32,8 +32,7 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
                 file,
                 start,
                 end < 0 ? file.text().length() : end,
-                SqlText.concat(
-                        LineComments.header(file.text()), LineComments.before(file.text(), start, commentMark)));
+                SqlText.concat(LineComments.header(file.text()), LineComments.before(file.text(), start, commentMark)));
     }
 
     /** Returns an {@link UnreadPart} which reports that the text of this region could not be analysed. */
@@ -50,11 +49,16 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
         return new UnreadPart(kind, file.path(), start, end, content, comments, reason, remedy);
     }
 
+    /** Shortens each URL among the names of locations to its scheme, because the rest may have a password. */
+    public static String withoutUrls(String locations) {
+        return locations.replaceAll("(?<!file:)(?<=\\w:)//\\S++", "//…");
+    }
+
     /**
      * Returns an {@link UnreadPart} which reports that this region refers to something that was not found, such as an
      * included file.
      */
     public UnreadPart missing(String what) {
-        return unread(UnreadPart.Kind.EXECUTED, "", what + " was not found.", "Correct the reference.");
+        return unread(UnreadPart.Kind.EXECUTED, "", withoutUrls(what) + " was not found.", "Correct the reference.");
     }
 }

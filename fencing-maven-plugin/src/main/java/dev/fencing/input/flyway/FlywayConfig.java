@@ -5,6 +5,7 @@ import dev.fencing.input.config.Settings;
 import dev.fencing.input.flyway.FlywayName.Kind;
 import dev.fencing.input.flyway.FlywayName.Version;
 import dev.fencing.sql.SqlText;
+import dev.fencing.text.BootValues;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,7 @@ final class FlywayConfig {
 
     boolean outOfOrder() {
         return settings.value("outOfOrder")
-                .filter(value -> !value.equalsIgnoreCase("false"))
+                .filter(value -> !BootValues.isFalse(value))
                 .isPresent();
     }
 
@@ -96,7 +97,7 @@ final class FlywayConfig {
      * is rewritten as {@code ${name}}, the form that the SQL lexer recognises, even if another prefix is configured.
      */
     SqlText replacePlaceholders(SqlText text) {
-        return text.replace(
+        return text.fillIn(
                 placeholder,
                 use -> value(use.group(1))
                         .or(() -> Optional.of("${" + use.group(1) + "}")

@@ -7,6 +7,7 @@ import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Step;
+import dev.fencing.text.BootValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,7 +87,7 @@ public record FlywayLayout(
                 .toList();
         Settings own = naming.settings();
         Optional<String> baseline = own.value("baselineOnMigrate")
-                .filter(value -> !value.equalsIgnoreCase("false"))
+                .filter(value -> !BootValues.isFalse(value))
                 .map(any -> own.value("baselineVersion").orElse("1"))
                 .filter(version -> version.matches("[0-9]++(?:[._][0-9]++)*+"));
         return new FlywayLayout(

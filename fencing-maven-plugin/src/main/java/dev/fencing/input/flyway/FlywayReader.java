@@ -15,6 +15,7 @@ import dev.fencing.input.script.CodeStrings;
 import dev.fencing.rule.Migration;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.text.BootValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -222,7 +223,7 @@ public final class FlywayReader {
         boolean inTransaction = run.file()
                 .map(file -> scriptSettings(file).get("executeInTransaction"))
                 .or(() -> config.settings().value("executeInTransaction"))
-                .filter("false"::equalsIgnoreCase)
+                .filter(BootValues::isFalse)
                 .isEmpty();
         return new Step(
                 run.file().map(TextFile::name).orElse("undo"),
@@ -252,7 +253,7 @@ public final class FlywayReader {
                 ledger.load(discovered.file(), setting.apply("encoding")).orElse(discovered);
         ledger.analysed(file);
         SqlText text = ledger.project().filter(file.file(), SqlText.of(file.text()));
-        if (!setting.apply("placeholderReplacement").orElse("true").equalsIgnoreCase("false")) {
+        if (setting.apply("placeholderReplacement").filter(BootValues::isFalse).isEmpty()) {
             text = config.replacePlaceholders(text);
         }
         return new SqlSource(file.path(), text, dialects.of(file.path(), text));
@@ -268,7 +269,7 @@ public final class FlywayReader {
                 .filter(Files::isRegularFile)
                 .flatMap(ledger::load)
                 .ifPresent(file -> {
-                    ledger.analysed(file);
+                    ledger.analysedSettings(file);
                     PropertiesFile.entries(file.text())
                             .forEach(entry -> settings.put(
                                     entry.getKey(), entry.getValue().text().strip()));

@@ -1,11 +1,11 @@
 package dev.fencing.input.format;
 
-import dev.fencing.xml.SyntaxException;
 import dev.fencing.sql.SqlText;
+import dev.fencing.xml.SyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
@@ -40,9 +40,9 @@ public final class YamlValues {
 
     /**
      * Returns the string values of a YAML file that contain an SQL keyword such as {@code UPDATE}. Parsing stops at the
-     * first syntax error, which is passed to {@code onError}.
+     * first syntax error, which is passed to {@code onError} with the offset of the unparsed text.
      */
-    public static List<SqlText> of(String text, Consumer<SyntaxException> onError) {
+    public static List<SqlText> of(String text, ObjIntConsumer<SyntaxException> onError) {
         SqlText plain = FilterTokens.hide(plain(text));
         int parsedUpTo = 0;
         YamlPositions positions = new YamlPositions(plain.text());
@@ -52,7 +52,7 @@ public final class YamlValues {
             for (Event event : YamlFile.events(plain.text())) {
                 depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
                 if (depth > YamlFile.MAX_DEPTH) {
-                    onError.accept(YamlFile.tooDeep(parsedUpTo));
+                    onError.accept(YamlFile.tooDeep(parsedUpTo), parsedUpTo);
                     return values;
                 }
                 parsedUpTo = plain.sourceOffset(
@@ -67,10 +67,7 @@ public final class YamlValues {
         } catch (YamlEngineException e) {
             // The YAML parser looks ahead, so it may not have returned the values just before the error. The unanalysed
             // text therefore starts after the last event that it did return, not at the error.
-            SyntaxException error = YamlFile.syntaxError(e, positions, plain);
-            long line = 1
-                    + text.chars().limit(error.offset()).filter(c -> c == '\n').count();
-            onError.accept(new SyntaxException(error.getMessage() + " (line " + line + ")", parsedUpTo));
+            onError.accept(YamlFile.syntaxError(e, positions, plain), parsedUpTo);
         }
         return values;
     }

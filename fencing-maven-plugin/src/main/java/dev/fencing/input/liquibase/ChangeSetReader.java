@@ -210,7 +210,7 @@ final class ChangeSetReader {
         }
         Optional<List<SqlText>> statements = LoadData.isLoadData(change)
                 ? Optional.of(List.of(LoadData.sql(change, load(set, change, "file"), unread::add)))
-                : LiquibaseSql.of(change, set.quoting());
+                : LiquibaseSql.keepingPlaceholders(change, set.quoting());
         if (statements.isEmpty()) {
             if (javaSource(change).isEmpty()) {
                 unread.add(UnknownChanges.describe(set, change));

@@ -14,6 +14,7 @@ import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -308,14 +309,17 @@ final class ChangelogWalk {
         node.value("name")
                 .ifPresent(name ->
                         values.put(name, node.sql("value").map(SqlText::text).orElse("")));
-        resolve(node, "file", scope).stream().findFirst().flatMap(ledger::load).ifPresent(file -> {
-            ledger.analysed(file);
-            PropertiesFile.entries(file.text())
-                    .forEach(entry -> values.put(
-                            entry.getKey(),
-                            before.expand(ledger.project().filter(file.file(), entry.getValue()))
-                                    .text()));
-        });
+        resolve(node, "file", scope).stream()
+                .findFirst()
+                .flatMap(path -> ledger.load(path, StandardCharsets.ISO_8859_1))
+                .ifPresent(file -> {
+                    ledger.analysedSettings(file);
+                    PropertiesFile.entries(file.text())
+                            .forEach(entry -> values.put(
+                                    entry.getKey(),
+                                    before.expand(ledger.project().filter(file.file(), entry.getValue()))
+                                            .text()));
+                });
         ChangelogProperties properties = before;
         for (Map.Entry<String, String> value : values.entrySet()) {
             properties = properties.define(

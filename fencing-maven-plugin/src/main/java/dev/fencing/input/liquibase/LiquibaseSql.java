@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Translates Liquibase's schema changes, such as {@code <addColumn>}, to SQL. Findings in that SQL point to the change
@@ -60,8 +61,20 @@ final class LiquibaseSql {
 
     private LiquibaseSql() {}
 
-    /** Returns the SQL of a change, or empty if its type is unknown. */
-    static Optional<List<SqlText>> of(DocumentNode change, ObjectQuoting quoting) {
+    /** Returns the SQL of a change, or empty if its type is unknown. Reports show it with the change's placeholders. */
+    static Optional<List<SqlText>> keepingPlaceholders(DocumentNode change, ObjectQuoting quoting) {
+        // The SQL is put together from plain strings, which forget what was filled in.
+        List<SqlText> written =
+                of(change.map(SqlText::withPlaceholders), quoting).orElse(List.of());
+        return of(change, quoting)
+                .map(statements -> IntStream.range(0, statements.size())
+                        .mapToObj(i -> statements
+                                .get(i)
+                                .writtenAs(i < written.size() ? written.get(i).text() : "…"))
+                        .toList());
+    }
+
+    private static Optional<List<SqlText>> of(DocumentNode change, ObjectQuoting quoting) {
         return switch (change.name()) {
             case "createTable" -> all(createTable(change, quoting));
             case "addColumn" -> Optional.of(addColumn(change));

@@ -29,10 +29,12 @@ final class ModifySql {
             int start = Math.max(from, statement.tokens().start());
             int end = Math.max(start, statement.tokens().end());
             SqlText sql = text.slice(start, end);
+            SqlText written = sql.withPlaceholders();
             for (DocumentNode operation : modify.children()) {
                 sql = operate(operation, sql);
+                written = operate(operation.map(SqlText::withPlaceholders), written);
             }
-            modified.append(text.slice(from, start)).append(sql);
+            modified.append(text.slice(from, start)).append(sql.writtenAs(written.text()));
             from = end;
         }
         return new SqlSource(

@@ -5,6 +5,7 @@ import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.table.Identifier;
 import dev.fencing.table.Naming;
+import dev.fencing.text.BootValues;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * @param flywaySchema the schema of unqualified names in Flyway's migrations
  * @param liquibaseSchema the schema of unqualified names in Liquibase's changes
  * @param applicationSchema the current schema of the application's connections
- * @param unreadable the configuration files that cannot be parsed, each as {@code path:line: reason}
+ * @param unreadable the configuration files that cannot be parsed, each as {@code path:line}
  * @param originals the text of each file by its path, before placeholders were replaced
  */
 public record NameSettings(
@@ -69,10 +70,9 @@ public record NameSettings(
     public static NameSettings of(ConfigSources.Result config, InputLedger ledger) {
         List<Value> values = new ArrayList<>(hibernateFiles(ledger));
         for (Map<String, Setting> document : config.documents()) {
-            boolean activated = document.keySet().stream()
-                    .anyMatch(key -> key.startsWith("spring.config.activate") || key.equals("spring.profiles"));
+            boolean activated = document.keySet().stream().anyMatch(BootValues::activatesDocument);
             document.forEach((key, setting) -> values.add(new Value(
-                    key.replaceAll("[-_]", "").toLowerCase(Locale.ROOT),
+                    BootValues.key(key),
                     setting.withDefaults(),
                     activated || setting.origin().file().name().startsWith("application-"))));
         }
@@ -88,7 +88,7 @@ public record NameSettings(
                         : Optional.of(texts(values, DYNAMIC + "primary").toList()),
                 SpringXml.pools(ledger),
                 prefixes(values),
-                texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch("true"::equalsIgnoreCase),
+                texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch(BootValues::isTrue),
                 only(texts(values, ".*hibernate\\.defaultschema")),
                 only(texts(values, TOOL.formatted("flyway") + "defaultschema"))
                         .or(() -> only(texts(values, TOOL.formatted("flyway") + "schemas")
@@ -127,10 +127,10 @@ public record NameSettings(
 
     private static boolean isOpenInViewOff(Map<String, Setting> configuration) {
         List<String> values = configuration.entrySet().stream()
-                .filter(each -> each.getKey().replaceAll("[-_]", "").equalsIgnoreCase("spring.jpa.openinview"))
+                .filter(each -> BootValues.key(each.getKey()).equals("spring.jpa.openinview"))
                 .map(each -> each.getValue().withDefaults())
                 .toList();
-        return !values.isEmpty() && values.stream().allMatch("false"::equalsIgnoreCase);
+        return !values.isEmpty() && values.stream().allMatch(BootValues::isFalse);
     }
 
     private static List<String> prefixes(List<Value> values) {

@@ -38,7 +38,7 @@ public record ShellStatements(TextFile file, InputLedger ledger, DialectChoice d
     /** Returns the statements in a deployment YAML file, whose values may be SQL or shell commands. */
     public static List<SqlSource> ofDeployment(TextFile file, InputLedger ledger, DialectChoice dialects) {
         ShellStatements reader = new ShellStatements(file, ledger, dialects);
-        return reader.sources(YamlValues.of(file.text(), error -> ledger.unparsed(file, error.offset(), error)).stream()
+        return reader.sources(YamlValues.of(file.text(), (error, from) -> ledger.unparsed(file, from, error)).stream()
                 .flatMap(text -> reader.statements(text, YamlValues.comments(file.text(), text), 0)));
     }
 

@@ -7,15 +7,15 @@ import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.PropertiesFile;
 import dev.fencing.input.format.StatementText;
-import dev.fencing.xml.SyntaxException;
 import dev.fencing.input.format.TemplateGroup;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.XmlEntities;
-import dev.fencing.xml.XmlFile;
 import dev.fencing.input.format.YamlValues;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.xml.SyntaxException;
+import dev.fencing.xml.XmlFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -67,7 +67,7 @@ public final class ValueFiles {
                 TemplateGroup.values(file.text()).stream().filter(isStatement).toList();
             default ->
                 commented(
-                        YamlValues.of(file.text(), error -> ledger.unparsed(file, error.offset(), error)),
+                        YamlValues.of(file.text(), (error, from) -> ledger.unparsed(file, from, error)),
                         isStatement,
                         value -> YamlValues.comments(file.text(), value));
         };

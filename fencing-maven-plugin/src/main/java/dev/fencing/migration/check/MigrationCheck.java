@@ -162,8 +162,8 @@ public final class MigrationCheck {
         }
         protectedIn
                 .keySet()
-                .removeIf(path -> LASTING.matcher(inputs.texts().getOrDefault(path, ""))
-                        .find());
+                .removeIf(path ->
+                        LASTING.matcher(inputs.texts().getOrDefault(path, "")).find());
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : java.findings()) {
             boolean isWrite = OF_WRITES.contains(finding.rule())
