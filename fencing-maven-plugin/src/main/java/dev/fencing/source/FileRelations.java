@@ -5,18 +5,22 @@ import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.tree.SourceFile;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Answers the questions of a {@link ModuleGraph} from the paths of two files. */
 public record FileRelations(
-        BiPredicate<String, String> seeing, BiPredicate<String, String> together, Predicate<Callers> elsewhere)
+        BiPredicate<String, String> seeing,
+        BiPredicate<String, String> together,
+        Function<String, Object> modules,
+        Predicate<Callers> elsewhere)
         implements ModuleGraph {
 
     /** A search for the calls of a method. A module that calls it mentions its name, and one of the types. */
     public record Callers(String path, String name, List<String> types, Predicate<JavaSources> areIn) {}
 
     public static final FileRelations ONE_MODULE =
-            new FileRelations((one, other) -> true, (one, other) -> true, callers -> false);
+            new FileRelations((one, other) -> true, (one, other) -> true, path -> "", callers -> false);
 
     @Override
     public boolean sees(SourceFile user, SourceFile used) {
@@ -26,6 +30,11 @@ public record FileRelations(
     @Override
     public boolean runTogether(SourceFile one, SourceFile other) {
         return together.test(one.path(), other.path());
+    }
+
+    @Override
+    public Object moduleOf(SourceFile file) {
+        return modules.apply(file.path());
     }
 
     @Override

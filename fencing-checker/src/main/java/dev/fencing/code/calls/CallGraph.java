@@ -42,6 +42,8 @@ public final class CallGraph {
     private final ProgramIndex module;
     private final Set<String> roots = new TreeSet<>();
     private final CompiledCode compiled;
+    private final DispatchTables dispatch;
+    private final Map<String, List<String>> subtypes = new HashMap<>();
     private final Map<String, Map<String, List<Member>>> dispatched = new HashMap<>();
     private final IdentityHashMap<SourceFile, List<Member>> members = new IdentityHashMap<>();
     private final IdentityHashMap<SourceFile, MemberPositions> positions = new IdentityHashMap<>();
@@ -57,6 +59,7 @@ public final class CallGraph {
         module.files().forEach(file -> roots.add(root(file.packageName() + ".")));
         Entities.of(module).all().forEach(entity -> roots.add(root(entity.className())));
         this.compiled = new CompiledCode(this, roots);
+        this.dispatch = new DispatchTables(this);
     }
 
     public static CallGraph of(ProgramIndex module) {
@@ -90,6 +93,10 @@ public final class CallGraph {
 
     public CompiledCode compiled() {
         return compiled;
+    }
+
+    public DispatchTables dispatch() {
+        return dispatch;
     }
 
     public TypedBody body(Member member) {
@@ -212,14 +219,17 @@ public final class CallGraph {
 
     /** Returns the known subtypes of a type of the application. */
     public Stream<String> subtypes(String type) {
-        return !isApplication(type)
-                ? Stream.empty()
-                : Stream.concat(
-                                module.implementations().named(type).stream(),
-                                Entities.of(module).below(type).stream().map(Entity::in))
-                        .map(each -> each.type().qualifiedName())
-                        .filter(each -> !each.equals(type) && module.isSubtype(each, type))
-                        .distinct();
+        return isApplication(type) ? subtypes.computeIfAbsent(type, this::findSubtypes).stream() : Stream.empty();
+    }
+
+    private List<String> findSubtypes(String type) {
+        return Stream.concat(
+                        module.implementations().named(type).stream(),
+                        Entities.of(module).below(type).stream().map(Entity::in))
+                .map(each -> each.type().qualifiedName())
+                .filter(each -> !each.equals(type) && module.isSubtype(each, type))
+                .distinct()
+                .toList();
     }
 
     public Stream<String> withSubtypes(String type) {

@@ -63,6 +63,9 @@ public final class EpochRequirements {
         }
     }
 
+    /** All that the requirements of a call depend on. */
+    private record Called(List<Member> reached, String owner, Set<Integer> marked) {}
+
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Map<String, Set<Member>> byName = new HashMap<>();
@@ -70,6 +73,7 @@ public final class EpochRequirements {
     /** Only the next step is kept. With the final marks, each decorator would repeat those of all the others. */
     private final Map<Member, Map<Requirement, Set<Requirement>>> handedOn = new HashMap<>();
 
+    private final Map<Called, List<Requirement>> byCall = new HashMap<>();
     private final Set<Member> callers = new LinkedHashSet<>();
 
     private EpochRequirements(ProgramIndex module) {
@@ -112,7 +116,12 @@ public final class EpochRequirements {
             return List.of();
         }
         Set<Integer> marked = declared.map(Callee::epochs).orElse(Set.of());
-        List<Member> reached = body.reached(call);
+        return byCall.computeIfAbsent(new Called(body.reached(call), owner, marked), this::find);
+    }
+
+    private List<Requirement> find(Called call) {
+        List<Member> reached = call.reached();
+        String owner = call.owner();
         boolean mayNeedNone = reached.stream()
                 .anyMatch(each -> each.hasBody() && ofCallers(each).isEmpty());
         Set<Requirement> found = new LinkedHashSet<>();
@@ -122,7 +131,7 @@ public final class EpochRequirements {
                 boolean isOfSibling = !each.receiver().equals(target.className())
                         && !module.areRelated(each.receiver(), owner)
                         && module.isSubtype(owner, target.className());
-                if (!isOfSibling && !marked.contains(each.position())) {
+                if (!isOfSibling && !call.marked().contains(each.position())) {
                     found.add(new Requirement(each.parameter(), each.receiver(), each.isOptional() || mayNeedNone));
                 }
             }
@@ -219,6 +228,7 @@ public final class EpochRequirements {
                 handedOn.computeIfAbsent(caller, key -> new LinkedHashMap<>())
                         .computeIfAbsent(own, key -> {
                             index(caller, pending);
+                            byCall.clear();
                             return new LinkedHashSet<>();
                         })
                         .add(requirement);

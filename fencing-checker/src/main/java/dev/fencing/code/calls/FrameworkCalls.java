@@ -6,12 +6,17 @@ import dev.fencing.code.mapping.Attribute;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.TypeIndex;
 import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Finds the methods in the sources that a call may reach through an event or the interface of a library. */
@@ -20,7 +25,14 @@ public final class FrameworkCalls {
     private final CallGraph graph;
     private final ProgramIndex module;
     private final List<Member> listeners;
-    private final List<Member> aggregates;
+    private final TypeIndex byEvent;
+    /** The listeners and the methods of aggregates whose results Spring publishes. */
+    private final List<Member> returning;
+
+    private final TypeIndex byResult;
+    private final Map<List<String>, Targets> receivers = new HashMap<>();
+    private final Map<Targets, Targets> synchronous = new HashMap<>();
+    private final Map<Map.Entry<String, String>, Targets> injected = new HashMap<>();
     private final boolean rerouted;
 
     private FrameworkCalls(CallGraph graph) {
@@ -28,9 +40,26 @@ public final class FrameworkCalls {
         this.module = graph.module();
         List<Member> members = graph.members().toList();
         this.listeners = members.stream().filter(this::isListener).toList();
-        this.aggregates = members.stream()
-                .filter(each -> Names.hasAnnotation(each.method().annotations(), ThreadTransactions::returnsEvents))
+        this.byEvent = new TypeIndex(module);
+        for (int i = 0; i < listeners.size(); i++) {
+            for (String event : events(listeners.get(i)).toList()) {
+                byEvent.add(i, event);
+            }
+        }
+        Stream<Member> aggregates = members.stream()
+                .filter(each -> Names.hasAnnotation(each.method().annotations(), ThreadTransactions::returnsEvents));
+        this.returning = Stream.concat(listeners.stream(), aggregates)
+                .filter(each -> !each.method().isVoid())
                 .toList();
+        this.byResult = new TypeIndex(module);
+        for (int i = 0; i < returning.size(); i++) {
+            String event = returnedEvent(returning.get(i));
+            if (isDefinite(event)) {
+                byResult.add(i, event);
+            } else {
+                byResult.addUnknown(i);
+            }
+        }
         this.rerouted = module.files().stream()
                 .filter(file -> ThreadTransactions.reroutesEvents(file.text()))
                 .anyMatch(file -> file.types().stream()
@@ -46,13 +75,12 @@ public final class FrameworkCalls {
         if (!body.targets(call).isEmpty()) {
             return body.targets(call);
         }
-        List<String> arguments =
-                call.arguments().stream().map(each -> body.type(each).name()).toList();
+        List<String> arguments = argumentTypes(body, call);
         if (ThreadTransactions.publishesEvent(call.name())) {
             List<String> events = arguments.stream()
                     .flatMap(type -> module.withSupertypes(type).stream())
                     .toList();
-            return listeners.stream()
+            return related(listeners, byEvent, arguments).stream()
                     .filter(each -> events(each).anyMatch(events::contains))
                     .toList();
         }
@@ -63,31 +91,33 @@ public final class FrameworkCalls {
                         .filter(method -> Trees.hasAnnotation(method.annotations(), "Override"))
                         .flatMap(method -> graph.declared(in.type().qualifiedName(), method.name()).stream()))
                 .filter(each -> graph.overridden(each).findAny().isEmpty());
-        return Stream.concat(injected(body, call), passed).toList();
+        return Stream.concat(injected(body, call).stream(), passed).toList();
     }
 
     /** Returns the implementations of a library's method that is called on a field, which may hold any bean. */
-    public Stream<Member> injected(TypedBody body, Expression.Call call) {
-        return body
-                .field(body.receiver(call))
+    public Targets injected(TypedBody body, Expression.Call call) {
+        if (body.field(body.receiver(call))
                 .filter(field -> field.field().initializer().isEmpty())
-                .stream()
-                .flatMap(field -> module.implementations().named(body.owner(call)).stream())
-                .flatMap(type -> graph.declared(type.type().qualifiedName(), call.name()).stream());
+                .isEmpty()) {
+            return Targets.NONE;
+        }
+        return injected.computeIfAbsent(
+                Map.entry(body.owner(call), call.name()),
+                key -> Targets.of(module.implementations().named(key.getKey()).stream()
+                        .flatMap(type -> graph.declared(type.type().qualifiedName(), call.name()).stream())
+                        .toList()));
     }
 
     /** Returns the resolved targets of a call, or the listeners that it runs before the transaction commits. */
     public List<Member> inPlace(TypedBody body, Expression.Call call) {
         return !body.targets(call).isEmpty() || !ThreadTransactions.publishesEvent(call.name())
                 ? body.targets(call)
-                : listeners.stream()
-                        .filter(each -> isSynchronous(each) && mayReceive(each, body, call))
-                        .toList();
+                : synchronous.computeIfAbsent(receivers(body, call), all -> all.filter(this::isSynchronous));
     }
 
     /** Returns the listeners that may receive an argument of a call. */
-    public List<Member> receivers(TypedBody body, Expression.Call call) {
-        return listeners.stream().filter(each -> mayReceive(each, body, call)).toList();
+    public Targets receivers(TypedBody body, Expression.Call call) {
+        return receivers.computeIfAbsent(argumentTypes(body, call), this::findReceivers);
     }
 
     public List<Member> listeners() {
@@ -127,26 +157,41 @@ public final class FrameworkCalls {
 
     /** Returns the listeners and the methods of aggregates whose results a listener may receive. */
     public Stream<Member> returningTo(Member listener) {
-        return Stream.concat(listeners.stream(), aggregates.stream())
-                .filter(each -> !each.method().isVoid())
-                .filter(each -> !isUnrelated(
-                        listener,
-                        module.qualified(
-                                each.method().resultArguments().stream()
-                                        .findFirst()
-                                        .orElse(each.method().result()),
-                                each.in())));
+        List<String> events = events(listener).toList();
+        // A result of an unknown type may be any event, even for a listener that names none.
+        return (events.isEmpty() ? returning : related(returning, byResult, events))
+                .stream().filter(each -> !isUnrelated(listener, returnedEvent(each)));
     }
 
-    private boolean mayReceive(Member listener, TypedBody body, Expression.Call call) {
-        return call.arguments().stream()
-                .anyMatch(each -> !isUnrelated(listener, body.type(each).name()));
+    private String returnedEvent(Member member) {
+        Method method = member.method();
+        return module.qualified(method.resultArguments().stream().findFirst().orElse(method.result()), member.in());
+    }
+
+    private Targets findReceivers(List<String> types) {
+        List<Member> candidates =
+                types.stream().allMatch(this::isDefinite) ? related(listeners, byEvent, types) : listeners;
+        return Targets.of(candidates).filter(listener -> types.stream().anyMatch(type -> !isUnrelated(listener, type)));
+    }
+
+    private static List<Member> related(List<Member> members, TypeIndex index, List<String> types) {
+        BitSet found = new BitSet();
+        types.forEach(type -> found.or(index.related(type)));
+        return TypeIndex.select(members, found);
+    }
+
+    private static List<String> argumentTypes(TypedBody body, Expression.Call call) {
+        return call.arguments().stream().map(each -> body.type(each).name()).toList();
+    }
+
+    /** Whether the supertypes and subtypes of an event's type are known. */
+    private boolean isDefinite(String type) {
+        return graph.isApplication(type) || Names.isTextType(type);
     }
 
     /** Whether a listener certainly receives no event of a type. */
     public boolean isUnrelated(Member listener, String type) {
-        return (graph.isApplication(type) || Names.isTextType(type))
-                && events(listener).noneMatch(event -> module.areRelated(type, event));
+        return isDefinite(type) && events(listener).noneMatch(event -> module.areRelated(type, event));
     }
 
     private boolean isSynchronous(Member listener) {

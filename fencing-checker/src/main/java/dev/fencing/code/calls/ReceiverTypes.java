@@ -6,7 +6,6 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Decides whether the type of a receiver rules out a class. A type that is unknown or guessed rules out none. */
 public record ReceiverTypes(CallGraph graph) {
@@ -24,13 +23,10 @@ public record ReceiverTypes(CallGraph graph) {
 
     /** A {@code Handler<String>} is no object of a class that implements {@code Handler<Long>}. */
     public boolean hasOtherArguments(StaticType receiver, String className) {
-        if (receiver.guessed()
-                || receiver.arguments().isEmpty()
-                || receiver.name().equals(className)) {
+        if (receiver.guessed() || receiver.arguments().isEmpty()) {
             return false;
         }
-        List<StaticType> implemented =
-                new Generics(graph.module()).arguments(StaticType.of(className), receiver.name());
+        List<StaticType> implemented = implemented(className, receiver.name());
         return IntStream.range(
                         0, Math.min(implemented.size(), receiver.arguments().size()))
                 .anyMatch(i ->
@@ -42,12 +38,24 @@ public record ReceiverTypes(CallGraph graph) {
                 || graph.withSubtypes(other).anyMatch(each -> graph.module().isSubtype(each, one));
     }
 
+    /** Returns the type arguments that a class gives to one of its supertypes; none if they are not known. */
+    public List<StaticType> implemented(String className, String supertype) {
+        return supertype.equals(className)
+                ? List.of()
+                : new Generics(graph.module()).arguments(StaticType.of(className), supertype);
+    }
+
+    /** Whether a type argument is known well enough to rule out another. */
+    boolean isDefinite(StaticType argument) {
+        return !argument.isVariable()
+                && !argument.guessed()
+                && (graph.isApplication(argument.name()) || Containers.isValue(argument.name()));
+    }
+
     /** A wildcard is read as its bound, so a subtype or supertype may still fit. */
     private boolean areUnrelated(StaticType one, StaticType other) {
-        return Stream.of(one, other)
-                        .allMatch(each -> !each.isVariable()
-                                && !each.guessed()
-                                && (graph.isApplication(each.name()) || Containers.isValue(each.name())))
+        return isDefinite(one)
+                && isDefinite(other)
                 && !Names.simple(one.name()).equals(Names.simple(other.name()))
                 && !graph.module().areRelated(one.name(), other.name());
     }

@@ -1,11 +1,12 @@
 package dev.fencing.code.calls;
 
+import dev.fencing.code.calls.DispatchTables.Classes;
+import dev.fencing.code.calls.DispatchTables.Selector;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
@@ -16,8 +17,6 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.types.Repositories;
-import dev.fencing.code.value.Callee;
-import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,7 @@ public final class TypedBody {
     private final Member member;
     private final BodySyntax syntax;
     private final BodyTypes types;
-    private final IdentityHashMap<Expression, List<Member>> targets = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, Targets> targets = new IdentityHashMap<>();
     private final IdentityHashMap<Expression, List<Member>> reached = new IdentityHashMap<>();
     private final IdentityHashMap<Expression, Optional<KnownField>> fields = new IdentityHashMap<>();
 
@@ -99,11 +98,9 @@ public final class TypedBody {
 
     /** Returns the methods of the application that a call may reach: its declaration, then the overrides. */
     public List<Member> targets(Expression.Call call) {
-        List<Member> known = targets.get(call);
+        Targets known = targets.get(call);
         if (known == null) {
-            known = withOtherReceivers(call, resolve(call))
-                    .filter(target -> module.runTogether(member.in(), target.in()))
-                    .toList();
+            known = graph.dispatch().runningWith(member.in(), withOtherReceivers(call, resolve(call)));
             targets.put(call, known);
         }
         return known;
@@ -117,11 +114,9 @@ public final class TypedBody {
     public List<Member> reached(Expression.Call call) {
         List<Member> known = reached.get(call);
         if (known == null) {
-            known = implementations(call)
-                    .filter(fitsReceiver(receiver(call)))
-                    .filter(each -> types.callees().fits(call, each))
-                    .distinct()
-                    .toList();
+            Targets all = graph.dispatch()
+                    .withImplementations(member.in(), selector(call, owner(call)), Targets.of(targets(call)));
+            known = graph.dispatch().fitting(fittingReceiver(all, receiver(call)), types.callees(), call);
             reached.put(call, known);
         }
         return known;
@@ -134,24 +129,35 @@ public final class TypedBody {
                         && !Lambdas.of(module).implementing(owner(call)).isEmpty());
     }
 
-    private Predicate<Member> fitsReceiver(Expression receiver) {
+    private Targets fittingReceiver(Targets methods, Expression receiver) {
         List<Optional<String>> created =
                 syntax.sources().ends(receiver).stream().map(this::createdClass).toList();
         // The class is known exactly, as in: final Port dry = new DryRun().
         if (!created.isEmpty() && !created.contains(Optional.<String>empty())) {
-            return method ->
-                    created.stream().anyMatch(each -> module.isSubtype(each.orElseThrow(), method.className()));
+            return methods.filter(method ->
+                    created.stream().anyMatch(each -> module.isSubtype(each.orElseThrow(), method.className())));
         }
-        return fitsTypeArguments(receiver);
+        StaticType type = selectingType(receiver);
+        return type.arguments().isEmpty()
+                ? methods
+                : graph.dispatch().candidates(methods, type).filter(fitsTypeArguments(receiver));
     }
 
     /** Selects the methods that the type arguments of a receiver do not rule out. */
     public Predicate<Member> fitsTypeArguments(Expression receiver) {
+        StaticType type = selectingType(receiver);
+        return method -> !new ReceiverTypes(graph).hasOtherArguments(type, method.className());
+    }
+
+    /** Returns the type of a receiver if its type arguments can rule out a method, and otherwise one that has none. */
+    public StaticType selectingType(Expression receiver) {
+        StaticType type = type(receiver);
         // The inferred type of "flag ? print : clear" is only that of its first branch.
-        if (type(receiver).arguments().isEmpty() || types.alternatives(receiver).count() > 1) {
-            return method -> true;
-        }
-        return method -> !new ReceiverTypes(graph).hasOtherArguments(type(receiver), method.className());
+        return type.guessed()
+                        || type.arguments().isEmpty()
+                        || types.alternatives(receiver).count() > 1
+                ? StaticType.ANY
+                : type;
     }
 
     private Optional<String> createdClass(Expression value) {
@@ -168,34 +174,13 @@ public final class TypedBody {
                 : Optional.empty();
     }
 
-    private Stream<Member> implementations(Expression.Call call) {
-        String owner = owner(call);
-        List<Member> found = new ArrayList<>(targets(call));
-        for (Known in : isVirtual(call) ? module.implementations().subclasses(owner) : List.<Known>of()) {
-            // The targets already have the overrides in the named subclasses of the application's types.
-            if (!graph.isApplication(owner)
-                    || module.type(in.type().qualifiedName()).isEmpty()) {
-                in.methods()
-                        .filter(each -> each.method().name().equals(call.name()) && module.runTogether(member.in(), in))
-                        .forEach(found::add);
-            }
-        }
-        if (stored(StaticType.of(owner)).isEmpty()) {
-            targets(call).stream()
-                    .flatMap(graph::compiledImplementations)
-                    .filter(each -> module.isSubtype(each.className(), owner))
-                    .forEach(found::add);
-        }
-        return found.stream();
-    }
-
     public boolean callsRuntime() {
         return syntax.calls().stream().anyMatch(call -> owner(call).startsWith("dev.fencing.runtime."));
     }
 
     /** Returns the targets of a call that have code. */
     public List<Member> targetsWithBody(Expression.Call call) {
-        return targets(call).stream().filter(Member::hasBody).toList();
+        return Targets.of(targets(call)).withBody();
     }
 
     /** Returns the collection or stream whose elements a callback receives in the parameter of this name. */
@@ -228,7 +213,7 @@ public final class TypedBody {
         if (!(access instanceof Expression.Call call)) {
             return types.property(access, owners);
         }
-        return targets(call).stream().anyMatch(Member::hasBody)
+        return !targetsWithBody(call).isEmpty()
                 ? Optional.empty()
                 : types.property(call, owners.flatMap(graph::withSubtypes));
     }
@@ -253,77 +238,51 @@ public final class TypedBody {
     }
 
     /** Adds the targets for the other classes of a receiver such as {@code flag ? dryRun : cleaner}. */
-    private Stream<Member> withOtherReceivers(Expression.Call call, List<Member> found) {
+    private Targets withOtherReceivers(Expression.Call call, Targets found) {
         List<StaticType> others = found.isEmpty() ? List.of() : types.otherTypes(receiver(call));
-        return others.isEmpty()
-                ? found.stream()
-                : Stream.concat(
-                                found.stream(),
-                                others.stream()
-                                        .map(StaticType::name)
-                                        .flatMap(type ->
-                                                dispatch(call, call.name(), type, graph.withSubtypes(type)).stream()))
-                        .distinct();
+        Targets all = found;
+        for (StaticType other : others) {
+            all = union(all, dispatch(call, other.name(), new Selector(other.name(), Classes.ALL, call.name())));
+        }
+        return all;
     }
 
-    private List<Member> resolve(Expression.Call call) {
+    private Targets resolve(Expression.Call call) {
         if (call.name().equals("this") || call.name().equals("super")) {
             String type = type(new Expression.Name(call.span(), call.name(), Facts.NONE))
                     .name();
-            return dispatch(call, BodySyntax.CONSTRUCTOR, type, Stream.of(type));
+            return dispatch(call, type, new Selector(type, Classes.EXACT, BodySyntax.CONSTRUCTOR));
         }
-        boolean virtual = isVirtual(call);
         for (String owner : types.possibleOwners(call)) {
-            List<Member> found = dispatch(
-                    call,
-                    call.name(),
-                    owner,
-                    Stream.concat(Stream.of(owner), virtual ? graph.subtypes(owner) : Stream.empty()));
-            if (!found.isEmpty() && stored(StaticType.of(owner)).isPresent()) {
+            Targets found = dispatch(call, owner, selector(call, owner));
+            if (found.isEmpty()) {
+                continue;
+            } else if (stored(StaticType.of(owner)).isPresent()) {
                 // The class that implements a fragment of a repository does not implement the repository.
-                return Stream.concat(
-                                found.stream(),
-                                dispatch(
-                                        call,
-                                        call.name(),
-                                        owner,
-                                        graph.subtypes(found.get(0).className())
-                                                .filter(type -> stored(StaticType.of(type))
-                                                        .isEmpty()))
-                                        .stream())
-                        .distinct()
-                        .toList();
-            } else if (!found.isEmpty()) {
+                String fragment = found.get(0).className();
+                return union(found, dispatch(call, owner, new Selector(fragment, Classes.FRAGMENTS, call.name())));
+            } else if (syntax.isReference(call) && types.isStatic(call) && !types.passesValue(call)) {
                 // A fluent getter and setter share their name.
-                List<Member> getters = found.stream()
-                        .filter(each -> each.method().parameters().isEmpty()
-                                && !each.method().isVoid())
-                        .toList();
-                return syntax.isReference(call)
-                                && types.isStatic(call)
-                                && !types.passesValue(call)
-                                && !getters.isEmpty()
-                        ? getters
-                        : found;
+                Targets getters = found.filter(each ->
+                        each.method().parameters().isEmpty() && !each.method().isVoid());
+                return getters.isEmpty() ? found : getters;
             }
+            return found;
         }
-        return List.of();
+        return Targets.NONE;
     }
 
-    /** Returns the methods that a call on the type {@code owner} runs in the objects of some classes. */
-    private List<Member> dispatch(Expression.Call call, String name, String owner, Stream<String> classes) {
-        List<String> having =
-                classes.filter(type -> !graph.inherited(type, name).isEmpty()).toList();
-        if (having.isEmpty()) {
-            return List.of();
-        }
-        List<Callee> declared = types.callees().candidates(call, owner, name);
-        // The declaration may be in a class that is missing.
-        return having.stream()
-                .flatMap(type -> (declared.isEmpty() ? types.callees().candidates(call, type, name) : declared)
-                        .stream().flatMap(each -> graph.selected(type, each).stream()))
-                .distinct()
-                .toList();
+    private Targets dispatch(Expression.Call call, String owner, Selector selector) {
+        return graph.dispatch()
+                .select(selector, owner, type -> types.callees().candidates(call, type, selector.name()));
+    }
+
+    private Selector selector(Expression.Call call, String owner) {
+        return new Selector(owner, isVirtual(call) ? Classes.ALL : Classes.EXACT, call.name());
+    }
+
+    private static Targets union(Targets one, Targets other) {
+        return Targets.of(Stream.concat(one.stream(), other.stream()).distinct().toList());
     }
 
     private boolean isVirtual(Expression.Call call) {

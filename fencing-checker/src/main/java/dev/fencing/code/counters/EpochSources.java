@@ -7,6 +7,8 @@ import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.counters.CounterSettings.Chain;
 import dev.fencing.code.execution.FencedJobMethods;
 import dev.fencing.code.execution.Links;
+import dev.fencing.code.execution.Origins;
+import dev.fencing.code.execution.Origins.Origin;
 import dev.fencing.code.execution.Roles;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
@@ -91,6 +93,7 @@ final class EpochSources {
     /** Returns the nearest claim on each path that leads to some methods. */
     Set<Source> above(List<Member> writers) {
         Set<Source> sources = new HashSet<>();
+        Set<Origins> followed = new HashSet<>();
         Worklist<Member> pending = Worklist.of(writers);
         for (Member member : pending) {
             Set<Counter> own = new Roles(module).takesEpoch(member) ? Set.of() : takenBy(member);
@@ -99,14 +102,18 @@ final class EpochSources {
             if (job.isPresent() && (own.isEmpty() || asksForJobToken(member))) {
                 ofJob(member, job.get()).ifPresent(counter -> sources.add(new Source(member, counter)));
             } else if (own.isEmpty()) {
-                for (Links.Link link : Links.of(graph).to(member)) {
-                    TypedBody caller = graph.body(link.caller());
-                    Optional<Expression.Call> lease = leaseAround(caller, link.call());
+                List<Origin> calls = Links.of(graph).origins(member).stream()
+                        .filter(followed::add)
+                        .flatMap(each -> each.all().stream())
+                        .toList();
+                for (Origin origin : calls) {
+                    TypedBody caller = graph.body(origin.caller());
+                    Optional<Expression.Call> lease = leaseAround(caller, origin.call());
                     if (lease.isPresent()) {
                         ofRuntime(caller, lease.get())
-                                .ifPresent(counter -> sources.add(new Source(link.caller(), counter)));
+                                .ifPresent(counter -> sources.add(new Source(origin.caller(), counter)));
                     } else {
-                        pending.add(link.caller());
+                        pending.add(origin.caller());
                     }
                 }
             }

@@ -2,6 +2,7 @@ package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.execution.Origins.Origin;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Expression;
@@ -10,7 +11,10 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +58,13 @@ public final class Contexts {
     /** The paths that are wanted, and the members that one is known to reach. */
     private record Search(Predicate<Start> from, Predicate<Member> through, Set<Member> entered) {}
 
+    /** What contexts reach. Calls that lead to many members pass their contexts on together. */
+    private sealed interface Node {
+        record Entered(Member member) implements Node {}
+
+        record Calls(Origins origins) implements Node {}
+    }
+
     private final Search unfenced =
             new Search(start -> start != Start.JOB && start != Start.ASSUMED, member -> true, new HashSet<>());
     private final Search undeclared = new Search(start -> true, this::isNoWriter, new HashSet<>());
@@ -61,7 +72,9 @@ public final class Contexts {
     private final Roles roles;
     private final Placements placements;
     private final Set<String> otherFiles;
-    private final Fixpoint<Member, Context> reaching = new Fixpoint<>(this::reachingContexts);
+    private final Map<Member, Set<Context>> foreign = new HashMap<>();
+    private final Map<Origins, List<Context>> foreignCalls = new HashMap<>();
+    private final Fixpoint<Node, Context> reaching = new Fixpoint<>(this::reachingContexts);
 
     /** {@code otherFiles} holds the paths of the sources that are known but not checked. */
     public Contexts(CallGraph graph, Set<String> otherFiles) {
@@ -73,7 +86,7 @@ public final class Contexts {
 
     /** Returns the contexts in which a member is called. There are none if no path from an entry point reaches it. */
     public Set<Context> of(Member member) {
-        return reaching.get(member);
+        return reaching.get(new Node.Entered(member));
     }
 
     /** Returns the contexts in which some code of a member runs. */
@@ -84,6 +97,24 @@ public final class Contexts {
     /** Returns the contexts in which an edge runs its callee. */
     public Set<Context> at(Links.Link link) {
         return at(link.caller(), link.call(), link.places());
+    }
+
+    /** Returns the contexts that begin in other modules, as they arrive at a member through the calls there. */
+    public Set<Context> fromOtherModules(Member member) {
+        return foreign.computeIfAbsent(
+                member,
+                key -> Links.of(graph).origins(member).stream()
+                        .flatMap(each -> foreignCalls.computeIfAbsent(each, this::fromOtherModules).stream())
+                        .collect(Collectors.toCollection(LinkedHashSet::new)));
+    }
+
+    private List<Context> fromOtherModules(Origins origins) {
+        return origins.all().stream()
+                .filter(origin -> !isChecked(origin.caller()))
+                .flatMap(origin -> at(origin.caller(), origin.call(), origin.places()).stream())
+                .filter(Context::foreign)
+                .distinct()
+                .toList();
     }
 
     /** Whether every path to some code starts in a fenced job and stays on its thread. */
@@ -102,6 +133,7 @@ public final class Contexts {
      */
     private boolean isEntered(Member member, Expression code, Search search) {
         Set<Member> visited = new HashSet<>();
+        Set<Origins> followed = new HashSet<>();
         Deque<Member> pending = new ArrayDeque<>();
         if (inherits(member, code, placements.of(member, code))) {
             pending.push(member);
@@ -116,9 +148,11 @@ public final class Contexts {
                 search.entered().add(member);
                 return true;
             } else if (!start.equals(Optional.of(Start.JOB))) {
-                Links.of(graph).to(next).stream()
-                        .filter(link -> inherits(link.caller(), link.call(), link.places()))
-                        .forEach(link -> pending.push(link.caller()));
+                Links.of(graph).origins(next).stream()
+                        .filter(followed::add)
+                        .flatMap(each -> each.all().stream())
+                        .filter(origin -> inherits(origin.caller(), origin.call(), origin.places()))
+                        .forEach(origin -> pending.push(origin.caller()));
             }
         }
         return false;
@@ -140,14 +174,25 @@ public final class Contexts {
         return !member.isCompiled() && !otherFiles.contains(member.in().file().path());
     }
 
-    private Set<Context> reachingContexts(Member member) {
+    private Set<Context> reachingContexts(Node node) {
+        if (node instanceof Node.Entered entered) {
+            return entering(entered.member());
+        }
+        Set<Context> contexts = new HashSet<>();
+        for (Origin origin : ((Node.Calls) node).origins().all()) {
+            contexts.addAll(at(origin.caller(), origin.call(), origin.places()));
+        }
+        return contexts;
+    }
+
+    private Set<Context> entering(Member member) {
         Optional<Start> start = EntryPoints.of(graph).of(member);
         Set<Context> contexts = new HashSet<>();
         start.ifPresent(
                 each -> contexts.add(startingIn(member, each, Handlers.of(graph).contains(member))));
         // A job has its own lease, whoever calls it. JobStartCheck reports the calls that bypass its proxy.
         if (!start.equals(Optional.of(Start.JOB))) {
-            Links.of(graph).to(member).forEach(link -> contexts.addAll(at(link)));
+            Links.of(graph).origins(member).forEach(each -> contexts.addAll(reaching.get(new Node.Calls(each))));
         }
         return contexts;
     }
@@ -169,7 +214,7 @@ public final class Contexts {
                 JobCode.of(graph.module()).at(graph.body(member), code).map(Start::of);
         Map<TableName, String> declared = roles.nonJobTables(member);
         boolean leaves = placements.leavesThread(member, place);
-        return reaching.get(member).stream()
+        return of(member).stream()
                 .map(context -> {
                     boolean inRequest = context.inRequest() && !leaves && staysInRequest(member, code, place);
                     if (context.isFenced()) {

@@ -2,7 +2,6 @@ package dev.fencing.code.execution;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.execution.Links.Link;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.BatchSteps;
@@ -170,7 +169,7 @@ public final class EntryPoints {
                         && module.withSupertypes(member.className()).stream()
                                 .filter(type -> !graph.isApplication(type))
                                 .anyMatch(type -> mayDeclare(type, method)))
-                || (links.overridesLibrary(member) && links.to(member).isEmpty());
+                || (links.overridesLibrary(member) && links.origins(member).isEmpty());
     }
 
     private boolean mayDeclare(String type, Method method) {
@@ -333,10 +332,9 @@ public final class EntryPoints {
     }
 
     private boolean isCalled(Member member) {
-        return links.to(member).stream().anyMatch(link -> isOutside(link, member)) || module.isCalledElsewhere(member);
-    }
-
-    private static boolean isOutside(Link link, Member member) {
-        return link.certain() && !link.caller().equals(member);
+        return links.origins(member).stream()
+                        .flatMap(each -> each.all().stream())
+                        .anyMatch(origin -> origin.certain() && !origin.caller().equals(member))
+                || module.isCalledElsewhere(member);
     }
 }

@@ -3,33 +3,35 @@ package dev.fencing.code.execution;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.Targets;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.execution.Fans.Fan;
+import dev.fencing.code.execution.Origins.Origin;
 import dev.fencing.code.execution.Placements.Placement;
 import dev.fencing.code.library.BackgroundWork;
 import dev.fencing.code.library.BatchSteps;
 import dev.fencing.code.library.RequestHandlers;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.mapping.SqlProviders;
-import dev.fencing.code.resolve.Delegates;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Callees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,18 +53,23 @@ public final class Links {
      */
     public record Link(Member caller, Expression.Call call, Member callee, Set<Placement> places, boolean certain) {}
 
+    /** All that the edges of a fan depend on, apart from the place of the call in its member. */
+    private record Group(Fan fan, List<Member> targets, String owner, boolean onItself, String receiver) {}
+
+    private record Site(TypedBody body, Expression.Call call, int order, StaticType receiver) {}
+
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Placements placements;
     private final FrameworkCalls frameworks;
     private final BatchParts batch;
-    private final List<Member> members;
-    private final Map<String, List<Member>> byName;
+    private final Fans fans;
     private final IdentityHashMap<Method, List<Link>> outgoing = new IdentityHashMap<>();
-    private final Map<String, Map<Member, List<Link>>> byCalledName = new HashMap<>();
+    private final Map<String, Map<Member, List<Origins>>> byCalledName = new HashMap<>();
     private final Map<Member, Map<Member, List<Link>>> byHolder = new HashMap<>();
     private final Map<Member, Boolean> overridesNothingOwn = new HashMap<>();
     private final Map<Member, List<Link>> incoming = new HashMap<>();
+    private final Map<Member, List<List<Origins>>> origins = new HashMap<>();
     private final TaskHolders holders;
 
     private Links(CallGraph graph) {
@@ -72,9 +79,7 @@ public final class Links {
         this.frameworks = FrameworkCalls.of(graph);
         this.batch = new BatchParts(graph);
         this.holders = new TaskHolders(graph);
-        this.members = graph.members().toList();
-        this.byName = members.stream()
-                .collect(Collectors.groupingBy(each -> each.method().name()));
+        this.fans = new Fans(graph);
     }
 
     public static Links of(CallGraph graph) {
@@ -86,9 +91,19 @@ public final class Links {
         return outgoing.computeIfAbsent(member.method(), key -> {
             TypedBody body = graph.body(member);
             return body.syntax().calls().stream()
-                    .flatMap(call -> Stream.concat(called(body, call), tasks(body, call)))
+                    .flatMap(call -> Stream.concat(fans.links(body, call), tasks(body, call)))
                     .toList();
         });
+    }
+
+    /** Returns the edges of one call. It may leave out those that the type arguments of the receiver rule out. */
+    public Stream<Link> candidatesFrom(TypedBody body, Expression.Call call) {
+        return Stream.concat(fans.candidateLinks(body, call), tasks(body, call));
+    }
+
+    /** Returns the callees of those edges, apart from tasks, in lists that other calls may share. */
+    public Stream<Targets> calleesOf(TypedBody body, Expression.Call call) {
+        return fans.of(body, call).map(fan -> fans.candidates(body, call, fan));
     }
 
     /**
@@ -98,9 +113,27 @@ public final class Links {
     public List<Link> to(Member member) {
         return incoming.computeIfAbsent(
                 member,
-                key -> Stream.of(byName(member), ofTask(member), fromCompiled(member))
-                        .flatMap(links -> links)
+                key -> originsByName(member).stream()
+                        .flatMap(ofName -> ofName.stream()
+                                .flatMap(each -> each.all().stream())
+                                .sorted(Comparator.comparingInt(Origin::order)))
+                        .map(origin -> origin.to(member))
                         .toList());
+    }
+
+    /** Returns where the same edges begin, in no particular order. */
+    public List<Origins> origins(Member member) {
+        List<List<Origins>> byName = originsByName(member);
+        return byName.size() == 1
+                ? byName.get(0)
+                : byName.stream().flatMap(List::stream).toList();
+    }
+
+    /** Whether an edge to a member matches. It need not hold for one that its receiver's type arguments rule out. */
+    public boolean anyCandidateTo(Member member, Predicate<Link> wanted) {
+        return origins(member).stream()
+                .anyMatch(each ->
+                        each.candidates(graph, member).stream().anyMatch(origin -> wanted.test(origin.to(member))));
     }
 
     /** Returns some members and all to which edges lead from them, the nearest first. */
@@ -116,11 +149,17 @@ public final class Links {
     /** The same, but goes no further than a member that does not pass a test. */
     public Set<Member> above(Stream<Member> members, Predicate<Member> continues) {
         Set<Member> found = new HashSet<>();
+        Set<Origins> visited = new HashSet<>();
         Deque<Member> pending = members.filter(found::add).collect(Collectors.toCollection(ArrayDeque::new));
         while (!pending.isEmpty()) {
             Member next = pending.pop();
             if (continues.test(next)) {
-                to(next).stream().map(Link::caller).filter(found::add).forEach(pending::add);
+                origins(next).stream()
+                        .filter(visited::add)
+                        .flatMap(each -> each.all().stream())
+                        .map(Origin::caller)
+                        .filter(found::add)
+                        .forEach(pending::add);
             }
         }
         return found;
@@ -133,7 +172,23 @@ public final class Links {
                 : Stream.empty();
     }
 
-    private Stream<Link> byName(Member member) {
+    private List<List<Origins>> originsByName(Member member) {
+        return origins.computeIfAbsent(member, key -> {
+            List<List<Origins>> found = new ArrayList<>();
+            for (String name : calledNames(member)) {
+                found.add(byCalledName.computeIfAbsent(name, this::ofCalls).getOrDefault(member, List.of()));
+            }
+            List<Link> others =
+                    Stream.concat(ofTask(member), fromCompiled(member)).toList();
+            if (!others.isEmpty()) {
+                found.add(List.of(Origins.of(others)));
+            }
+            return found;
+        });
+    }
+
+    /** Returns the names of the calls that may lead to a member. */
+    private List<String> calledNames(Member member) {
         String name = member.method().name();
         List<String> names = new ArrayList<>(
                 name.equals(BodySyntax.CONSTRUCTOR)
@@ -148,22 +203,58 @@ public final class Links {
         if (batch.isPart(member)) {
             names.addAll(BatchSteps.launchMethods());
         }
-        return names.stream()
-                .distinct()
-                .flatMap(each ->
-                        byCalledName.computeIfAbsent(each, this::ofCalls).getOrDefault(member, List.of()).stream());
+        return names.stream().distinct().toList();
     }
 
-    private Map<Member, List<Link>> ofCalls(String name) {
-        return graph.calling(name)
-                .map(graph::body)
-                .flatMap(body -> body.syntax().calls().stream()
-                        .filter(call -> name.equals(
-                                call.name().equals(BodySyntax.CONSTRUCTOR)
-                                        ? Names.simple(Trees.nameOf(body.receiver(call)))
-                                        : call.name()))
-                        .flatMap(call -> called(body, call)))
-                .collect(Collectors.groupingBy(Link::callee));
+    private Map<Member, List<Origins>> ofCalls(String name) {
+        Map<Member, List<Origins>> found = new HashMap<>();
+        groups(name).forEach((group, sites) -> {
+            Site first = sites.get(0);
+            Map<Placement, Origins> byPlace = new EnumMap<>(Placement.class);
+            for (Member callee : group.fan().callees()) {
+                Origins shared = byPlace.computeIfAbsent(
+                        fans.place(first.body(), first.call(), group.fan(), callee),
+                        place -> origins(sites, place, group.fan().certain()));
+                found.computeIfAbsent(callee, key -> new ArrayList<>()).add(shared);
+            }
+        });
+        return found;
+    }
+
+    private Map<Group, List<Site>> groups(String name) {
+        Map<Group, List<Site>> groups = new LinkedHashMap<>();
+        int order = 0;
+        for (TypedBody body : graph.calling(name).map(graph::body).toList()) {
+            for (Expression.Call call : body.syntax().calls()) {
+                String called = call.name().equals(BodySyntax.CONSTRUCTOR)
+                        ? Names.simple(Trees.nameOf(body.receiver(call)))
+                        : call.name();
+                for (Fan fan : called.equals(name) ? fans.of(body, call).toList() : List.<Fan>of()) {
+                    StaticType receiver = Fans.selectingType(body, call, fan);
+                    Group group = new Group(
+                            fan,
+                            body.targets(call),
+                            body.owner(call),
+                            Trees.isItself(body.receiver(call)),
+                            receiver.name());
+                    groups.computeIfAbsent(group, key -> new ArrayList<>())
+                            .add(new Site(body, call, order++, receiver));
+                }
+            }
+        }
+        return groups;
+    }
+
+    private Origins origins(List<Site> sites, Placement inner, boolean certain) {
+        return new Origins(sites.stream()
+                .map(site -> new Origin(
+                        site.body().member(),
+                        site.call(),
+                        fans.places(site.body(), site.call(), inner),
+                        certain,
+                        site.order(),
+                        site.receiver()))
+                .toList());
     }
 
     private Stream<Link> ofTask(Member member) {
@@ -190,7 +281,7 @@ public final class Links {
                         .filter(call -> call.name().equals(name)
                                 || (name.equals(BodySyntax.CONSTRUCTOR)
                                         && Set.of("this", "super").contains(call.name())))
-                        .flatMap(call -> called(body, call)))
+                        .flatMap(call -> fans.links(body, call)))
                 .filter(link -> link.callee().equals(member));
     }
 
@@ -205,105 +296,6 @@ public final class Links {
                 && Trees.hasAnnotation(member.method().annotations(), "Override")
                 && overridesNothingOwn.computeIfAbsent(
                         member, key -> graph.overridden(member).findAny().isEmpty());
-    }
-
-    private Stream<Link> called(TypedBody body, Expression.Call call) {
-        return Stream.concat(inAnyApplication(body, call), delegated(body, call))
-                .filter(link ->
-                        module.runTogether(link.caller().in(), link.callee().in()));
-    }
-
-    private Stream<Link> inAnyApplication(TypedBody body, Expression.Call call) {
-        List<Member> targets = body.targets(call);
-        if (!targets.isEmpty()) {
-            boolean isRepository = body.stored(body.type(body.receiver(call))).isPresent();
-            return targets.stream()
-                    .flatMap(each -> Stream.of(
-                                    Stream.of(each),
-                                    providers(each),
-                                    isRepository ? Stream.<Member>empty() : graph.compiledImplementations(each))
-                            .flatMap(callees -> callees))
-                    // Calling the method of a step's bean only fetches the bean.
-                    .filter(callee -> !batch.isBean(callee))
-                    .map(callee -> link(body, call, callee, Placement.INLINE, true));
-        } else if (ThreadTransactions.publishesEvent(call.name())) {
-            return frameworks.receivers(body, call).stream()
-                    .map(listener -> link(body, call, listener, delivery(listener), true));
-        } else if (ThreadTransactions.DEFERRED_EVENTS.contains(call.name())) {
-            return frameworks.receivers(body, call).stream()
-                    .map(listener -> link(body, call, listener, delivery(listener), false));
-        } else if (BatchSteps.launches(body.owner(call), call.name())) {
-            // Which job is launched is not tracked, so each launch reaches every step.
-            return members.stream().filter(batch::isPart).map(part -> link(body, call, part, Placement.INLINE, true));
-        }
-        return Stream.concat(frameworks.injected(body, call), namesakes(body, call))
-                .map(callee -> link(body, call, callee, Placement.INLINE, false));
-    }
-
-    /** Returns the edges through the methods that Lombok's {@code @Delegate} generates. */
-    private Stream<Link> delegated(TypedBody body, Expression.Call call) {
-        Delegates delegates = Delegates.of(module);
-        if (!delegates.areUsed() || call.name().equals(BodySyntax.CONSTRUCTOR)) {
-            return Stream.empty();
-        }
-        Callees callees = body.types().callees();
-        List<Link> found = new ArrayList<>();
-        for (String facade : graph.withSubtypes(body.owner(call)).toList()) {
-            if (graph.declared(facade, call.name()).stream().anyMatch(each -> callees.fits(call, each))) {
-                continue;
-            }
-            Placement place = placements.isAsynchronous(facade) ? Placement.ELSEWHERE : Placement.INLINE;
-            delegates
-                    .in(facade, call.name())
-                    .flatMap(delegate -> callees.candidates(call, delegate.name(), call.name()).stream()
-                            .flatMap(method -> graph.withSubtypes(delegate.name())
-                                    .flatMap(type -> graph.selected(type, method).stream())))
-                    .filter(callee ->
-                            place != Placement.INLINE || !body.targets(call).contains(callee))
-                    .forEach(callee -> found.add(link(body, call, callee, place, true)));
-        }
-        return found.stream().distinct();
-    }
-
-    /** After the commit, the publisher's job still runs, but its non-job writer may have returned. */
-    private Placement delivery(Member listener) {
-        return frameworks.runsBeforeCommit(listener) ? Placement.INLINE : Placement.CARRIED;
-    }
-
-    private Stream<Member> providers(Member mapperMethod) {
-        return mapperMethod.hasBody()
-                ? Stream.empty()
-                : SqlProviders.of(module).providersOf(mapperMethod).stream()
-                        .map(name -> name.split("#", -1))
-                        .flatMap(name -> graph.declared(name[0], name[1]).stream());
-    }
-
-    /** Without a compiler, a receiver of unknown type may be of any class that the file names. */
-    private Stream<Member> namesakes(TypedBody body, Expression.Call call) {
-        StaticType receiver = body.type(body.receiver(call));
-        if (call.facts().owner().isPresent()
-                || receiver.isKnown()
-                || !body.operations(call).isEmpty()
-                || call.name().equals(BodySyntax.CONSTRUCTOR)) {
-            return Stream.empty();
-        }
-        return byName.getOrDefault(call.name(), List.of()).stream()
-                .filter(each -> !each.method().isPrivate()
-                        && !each.className().equals(body.member().className())
-                        && (body.syntax().isReference(call)
-                                || Methods.takes(each.method(), call.arguments().size()))
-                        && module.withSupertypes(each.className()).stream()
-                                .filter(graph::isApplication)
-                                .anyMatch(type -> names(body.member(), Names.simple(type))));
-    }
-
-    /** Whether a member, or a field of its class, names a type. */
-    private static boolean names(Member member, String type) {
-        return (member.in().file().written(member.method().span()).contains(type)
-                        && SourceText.code(member.in().file(), member.method().span())
-                                .contains(type))
-                || member.in().type().fields().stream()
-                        .anyMatch(field -> field.arguments().contains(type));
     }
 
     /** An object of a named class that implements {@code Runnable} or the like runs where a lambda would. */
@@ -353,11 +345,5 @@ public final class Links {
                 .flatMap(in -> module.hierarchy(in).stream())
                 .flatMap(Known::methods)
                 .filter(this::overridesLibrary);
-    }
-
-    private Link link(TypedBody body, Expression.Call call, Member callee, Placement inner, boolean certain) {
-        Placement place = placements.inheritsAsync(body, call, callee) ? Placement.ELSEWHERE : inner;
-        Set<Placement> places = placements.within(body.member(), call, place).collect(Collectors.toSet());
-        return new Link(body.member(), call, callee, places, certain);
     }
 }

@@ -17,31 +17,65 @@ import java.util.Optional;
 public record Receivers(CallGraph graph) {
 
     /**
+     * The object whose method an edge runs.
+     *
+     * @param isCalled whether the caller calls it, rather than handing it to a library
+     * @param isOwn whether it is the caller's {@code this}
+     */
+    private record Receiver(Expression object, StaticType type, boolean isCalled, boolean isOwn) {}
+
+    /**
      * Returns the class that {@code this} must have in the caller for some code to be reached, or an empty string if
      * any will do. Returns nothing if the class of the receiver rules the code out.
      *
      * @param inCallee the same for the callee
      */
     public Optional<String> narrow(Link link, String inCallee) {
+        Optional<Receiver> found = receiver(link);
+        if (found.isEmpty()) {
+            return Optional.of("");
+        }
+        Receiver receiver = found.get();
+        TypedBody body = graph.body(link.caller());
+        String callee = link.callee().className();
+        if (!inCallee.isEmpty()
+                && isBound(receiver.type(), callee)
+                && !haveCommonSubtype(receiver.type().name(), inCallee)) {
+            return Optional.empty();
+        }
+        if (receiver.isCalled()
+                && !receiver.isOwn()
+                && !body.fitsTypeArguments(receiver.object()).test(link.callee())) {
+            return Optional.empty();
+        }
+        String own = link.caller().className();
+        String needed = inCallee.isEmpty() ? callee : inCallee;
+        return Optional.of(receiver.isOwn() && !needed.equals(own) && isSubtype(needed, own) ? needed : "");
+    }
+
+    /** Returns a type that the callee's {@code this} certainly has. */
+    public Optional<String> bound(Link link) {
+        return receiver(link)
+                .map(Receiver::type)
+                .filter(type -> isBound(type, link.callee().className()))
+                .map(StaticType::name);
+    }
+
+    private Optional<Receiver> receiver(Link link) {
         TypedBody body = graph.body(link.caller());
         String callee = link.callee().className();
         boolean isCall = body.targets(link.call()).contains(link.callee());
         List<Expression> objects = isCall ? List.of(body.receiver(link.call())) : tasks(body, link);
         if (objects.size() != 1) {
-            return Optional.of("");
-        }
-        String own = link.caller().className();
-        // In a nested or anonymous class, an unqualified call may be one of the enclosing object.
-        boolean isOwn = Trees.isItself(objects.get(0))
-                && (isSubtype(own, callee) || isSubtype(callee, own))
-                && !isInHeir(body, link.call(), callee);
-        StaticType type = isOwn ? StaticType.of(own) : body.type(objects.get(0));
-        if ((!inCallee.isEmpty() && !mayBe(type, inCallee, callee))
-                || (isCall && !isOwn && !body.fitsTypeArguments(objects.get(0)).test(link.callee()))) {
             return Optional.empty();
         }
-        String needed = inCallee.isEmpty() ? callee : inCallee;
-        return Optional.of(isOwn && !needed.equals(own) && isSubtype(needed, own) ? needed : "");
+        Expression object = objects.get(0);
+        String own = link.caller().className();
+        // In a nested or anonymous class, an unqualified call may be one of the enclosing object.
+        boolean isOwn = Trees.isItself(object)
+                && (isSubtype(own, callee) || isSubtype(callee, own))
+                && !isInHeir(body, link.call(), callee);
+        return Optional.of(new Receiver(object, isOwn ? StaticType.of(own) : body.type(object), isCall, isOwn));
     }
 
     /** Returns the objects that a call gives to a library, which then calls their method. */
@@ -64,11 +98,8 @@ public record Receivers(CallGraph graph) {
     }
 
     /** An unqualified call of an enclosing class's method has a receiver that is unrelated to the callee. */
-    private boolean mayBe(StaticType receiver, String needed, String callee) {
-        return !receiver.isKnown()
-                || receiver.guessed()
-                || !haveCommonSubtype(receiver.name(), callee)
-                || haveCommonSubtype(receiver.name(), needed);
+    private boolean isBound(StaticType receiver, String callee) {
+        return receiver.isKnown() && !receiver.guessed() && haveCommonSubtype(receiver.name(), callee);
     }
 
     private boolean haveCommonSubtype(String one, String other) {

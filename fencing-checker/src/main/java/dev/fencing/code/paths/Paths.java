@@ -1,6 +1,7 @@
 package dev.fencing.code.paths;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Contexts;
@@ -11,14 +12,13 @@ import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Links.Link;
 import dev.fencing.code.execution.Placements;
 import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.Receivers;
 import dev.fencing.code.execution.SecondCallers;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.Reach.Cover;
 import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.Rule;
@@ -84,6 +84,8 @@ public final class Paths {
     private final CallRules rules;
     private final Supplier<Stream<Member>> writing;
     private @Nullable Set<Member> above;
+    private @Nullable WideCalls wideCalls;
+    private final UncalledClasses uncalled;
     private final NonJobCoverage writers;
     private final TypeArguments types;
     private final CompiledCallees compiled;
@@ -97,6 +99,8 @@ public final class Paths {
     /** A cycle of calls is solved in many rounds, each of which adds only a few writes. */
     private final IdentityHashMap<Link, Map<Reach, List<PathStep>>> ofLinks = new IdentityHashMap<>();
 
+    private final IdentityHashMap<Object, List<Link>> followed = new IdentityHashMap<>();
+    private final Map<Member, ReachIndex> indexes = new HashMap<>();
     private final IdentityHashMap<Object, Map<Reach, List<PathStep>>> byReach = new IdentityHashMap<>();
     private final IdentityHashMap<Object, List<PathStep>> steps = new IdentityHashMap<>();
 
@@ -118,6 +122,7 @@ public final class Paths {
         this.contexts = orm.scopes();
         this.rules = rules;
         this.types = new TypeArguments(orm);
+        this.uncalled = new UncalledClasses(graph);
         this.writers = new NonJobCoverage(graph, types);
         this.compiled = new CompiledCallees(orm, this::mayReach);
         this.writes = writes;
@@ -199,35 +204,22 @@ public final class Paths {
             boolean orphan = contexts.of(member).isEmpty()
                     && !entries.isDeclaration(member)
                     && Links.of(graph).above(Stream.of(member)).stream().noneMatch(graph.module()::isCalledElsewhere);
-            return orphan || !reached.get(member).contains(step.reach()) || isOfUncalledClass(step)
+            return orphan || !reached.get(member).contains(step.reach()) || uncalled.makes(step)
                     ? Optional.of(entries.ofUncalled(member))
                     : Optional.empty();
         });
     }
 
-    /**
-     * Whether each caller has an object of another class than the one that makes a write, and nothing else calls that
-     * class, not even a framework. A class in use may implement more of a generic service than its callers need.
-     */
-    private boolean isOfUncalledClass(PathStep step) {
-        Links links = Links.of(graph);
-        Member member = step.member();
-        String type = step.reach().receiver().isEmpty()
-                ? member.className()
-                : step.reach().receiver();
-        List<Member> methods = graph.applicationTypes(type)
-                .flatMap(Known::methods)
-                .filter(each -> each.hasBody() && !each.isConstructor())
-                .toList();
-        Stream<Link> fromOutside = methods.stream()
-                .flatMap(each -> links.to(each).stream())
-                .filter(link -> !graph.module().isSubtype(type, link.caller().className()));
-        return !links.to(member).isEmpty()
-                && Stream.concat(links.to(member).stream(), fromOutside)
-                        .allMatch(
-                                link -> new Receivers(graph).narrow(link, type).isEmpty())
-                && methods.stream().noneMatch(EntryPoints.of(graph)::isCalledByFramework)
-                && !graph.module().isCalledElsewhere(member);
+    /** Returns the calls of a member that may lead to a write, but are past the limit of {@link WideCalls}. */
+    public List<Expression.Call> unfollowed(Member member) {
+        return mayReach(member) ? wideCalls().in(member) : List.of();
+    }
+
+    private WideCalls wideCalls() {
+        if (wideCalls == null) {
+            wideCalls = new WideCalls(graph, reachingWrites(), contexts::isChecked);
+        }
+        return wideCalls;
     }
 
     /** Returns the writes below a step, nearest first. */
@@ -301,19 +293,36 @@ public final class Paths {
                 found.add(step(member, write.at(), place, reach, new PathStep.Own(write)));
             }
         }
-        for (Link link : Links.of(graph).from(member)) {
-            if (!mayReach(link.callee()) || !compiled.follows(link)) {
-                continue;
-            }
+        for (Link link : followed.computeIfAbsent(member.method(), key -> towardWrites(member))) {
             Map<Reach, List<PathStep>> known = ofLinks.computeIfAbsent(link, key -> new HashMap<>());
-            reached.get(link.callee()).stream()
+            leftBy(link.callee()).candidates(link).stream()
                     .filter(below -> below.open()
                             .filter(open -> types.isOfOtherEntity(link, open))
                             .isEmpty())
-                    .sorted(ORDER)
                     .forEach(below -> found.addAll(known.computeIfAbsent(below, key -> along(link, below))));
         }
         return found;
+    }
+
+    private List<Link> towardWrites(Member member) {
+        TypedBody body = graph.body(member);
+        List<Expression.Call> skipped = unfollowed(member);
+        return body.syntax().calls().stream()
+                .filter(call -> BodySyntax.position(skipped, call) < 0)
+                .flatMap(call -> Links.of(graph).candidatesFrom(body, call))
+                .filter(link -> mayReach(link.callee()) && compiled.follows(link))
+                .toList();
+    }
+
+    private ReachIndex leftBy(Member callee) {
+        Set<Reach> writes = reached.get(callee);
+        ReachIndex known = indexes.get(callee);
+        // On a cycle of calls, the writes change from round to round.
+        if (known == null || !known.isOf(writes)) {
+            known = new ReachIndex(graph, writes, ORDER);
+            indexes.put(callee, known);
+        }
+        return known;
     }
 
     private List<PathStep> along(Link link, Reach below) {

@@ -6,6 +6,8 @@ import dev.fencing.code.entity.NewChildren;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Links.Link;
+import dev.fencing.code.execution.Origins;
+import dev.fencing.code.execution.Origins.Origin;
 import dev.fencing.code.execution.Receivers;
 import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.resolve.Generics;
@@ -39,7 +41,7 @@ final class TypeArguments {
     /** This only decides where a write is reported, never whether it is. */
     private static final int MANY_IMPLEMENTATIONS = 10;
 
-    private final Map<Member, Boolean> plugIns = new HashMap<>();
+    private final Map<Origins, Boolean> plugIns = new HashMap<>();
     private final Map<ClassVariable, List<StaticType>> ofClasses = new HashMap<>();
     private final Map<String, List<StaticType>> ofHeirs = new HashMap<>();
     private final CallGraph graph;
@@ -91,18 +93,22 @@ final class TypeArguments {
 
     /** Whether a method is only called through a type with so many implementations that it is a plug-in interface. */
     boolean isOneOfMany(Member member) {
-        return plugIns.computeIfAbsent(member, key -> {
-            List<Link> links = Links.of(graph).to(member);
-            return !links.isEmpty()
-                    && links.stream()
-                            .allMatch(link ->
-                                    !Trees.isItself(graph.body(link.caller()).receiver(link.call()))
-                                            && graph.body(link.caller()).targets(link.call()).stream()
-                                                            .map(Member::className)
-                                                            .distinct()
-                                                            .count()
-                                                    > MANY_IMPLEMENTATIONS);
-        });
+        List<Origins> origins = Links.of(graph).origins(member);
+        return !origins.isEmpty()
+                && origins.stream()
+                        .allMatch(each -> plugIns.computeIfAbsent(
+                                each, key -> each.all().stream().allMatch(this::callsPlugIn)));
+    }
+
+    private boolean callsPlugIn(Origin origin) {
+        TypedBody body = graph.body(origin.caller());
+        return !Trees.isItself(body.receiver(origin.call()))
+                && body.targets(origin.call()).stream()
+                                .map(Member::className)
+                                .distinct()
+                                .limit(MANY_IMPLEMENTATIONS + 1)
+                                .count()
+                        > MANY_IMPLEMENTATIONS;
     }
 
     /** A call on a {@code Store<T>} reaches an override in a {@code Store<Parcel>} only if {@code T} is a parcel. */

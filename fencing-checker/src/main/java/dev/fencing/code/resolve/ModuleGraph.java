@@ -17,6 +17,11 @@ public interface ModuleGraph {
         public boolean runTogether(SourceFile one, SourceFile other) {
             return true;
         }
+
+        @Override
+        public Object moduleOf(SourceFile file) {
+            return this;
+        }
     };
 
     /** Whether a file is in the module of another, or in a module that it depends on. */
@@ -24,6 +29,9 @@ public interface ModuleGraph {
 
     /** Whether two files may be in one process. They are not if they belong to separate applications. */
     boolean runTogether(SourceFile one, SourceFile other);
+
+    /** Returns a key for the module of a file. Files with equal keys run together with the same files. */
+    Object moduleOf(SourceFile file);
 
     /**
      * Whether an application that is analysed separately calls a method, and so judges the paths through it.

@@ -58,7 +58,7 @@ public final class Names {
             "Iterable");
 
     private final SourceFile file;
-    private final Set<String> known;
+    private final SourceTypes known;
     private final List<SourceFile.Import> staticImports = new ArrayList<>();
     private final List<SourceFile.Import> onDemand = new ArrayList<>();
     private final Map<String, String> imported = new HashMap<>();
@@ -68,15 +68,14 @@ public final class Names {
     /** The resolved names, by the enclosing type and then by the name as written. */
     private final Map<String, Map<String, String>> found = new HashMap<>();
 
-    /** {@code known} is the qualified names of all types among the sources. */
-    public Names(SourceFile file, Set<String> known, ClasspathLookup outside) {
+    Names(SourceFile file, SourceTypes known, ClasspathLookup outside) {
         this(file, known, outside, (within, name) -> Optional.empty());
     }
 
     /** {@code inherited} finds the member type of a name that a class, or one around it, inherits. */
     Names(
             SourceFile file,
-            Set<String> known,
+            SourceTypes known,
             ClasspathLookup outside,
             BiFunction<String, String, Optional<String>> inherited) {
         this.inherited = inherited;
@@ -98,7 +97,7 @@ public final class Names {
         // Every other import shadows those of a module.
         file.imports().stream()
                 .filter(SourceFile.Import::isModule)
-                .flatMap(each -> ModuleImports.packages(each.name(), known))
+                .flatMap(each -> known.packagesOf(each.name()).stream())
                 .distinct()
                 .forEach(name -> onDemand.add(new SourceFile.Import(name, false, true)));
     }
@@ -137,8 +136,7 @@ public final class Names {
                 ? Stream.of(type)
                 : onDemand.stream()
                         .map(SourceFile.Import::name)
-                        .filter(from ->
-                                known.stream().noneMatch(each -> parent(each).equals(from)))
+                        .filter(from -> !known.areIn(from))
                         .map(from -> from + "." + type);
     }
 

@@ -110,6 +110,7 @@ public final class ProgramIndex {
     private final Set<String> memberTypes = new HashSet<>();
     private final Set<String> simpleNames = new HashSet<>();
     private final ModuleGraph modules;
+    private final SourceTypes sourceTypes;
     private final List<SourceFile> withClaims;
     private final boolean compiledClaims;
 
@@ -146,8 +147,9 @@ public final class ProgramIndex {
         for (SourceFile file : files) {
             Known.in(file).forEach(known -> types.putIfAbsent(known.type().qualifiedName(), known));
         }
+        this.sourceTypes = new SourceTypes(types.keySet());
         for (SourceFile file : files) {
-            names.put(file.path(), new Names(file, types.keySet(), outside, this::inheritedType));
+            names.put(file.path(), new Names(file, sourceTypes, outside, this::inheritedType));
         }
 
         types.values().forEach(each -> each.type().types().forEach(inner -> memberTypes.add(inner.name())));
@@ -219,6 +221,11 @@ public final class ProgramIndex {
         return modules.runTogether(one.file(), other.file());
     }
 
+    /** See {@link ModuleGraph#moduleOf}. */
+    public Object moduleOf(Known in) {
+        return modules.moduleOf(in.file());
+    }
+
     /** See {@link ModuleGraph#isCalledElsewhere}. */
     public boolean isCalledElsewhere(Member method) {
         return modules.isCalledElsewhere(
@@ -252,9 +259,9 @@ public final class ProgramIndex {
     public Names names(SourceFile file) {
         // All compiled classes have the empty path, and no imports.
         Names known = file.path().isEmpty() && file.text().isEmpty()
-                ? names.computeIfAbsent("", key -> new Names(file, types.keySet(), outside))
+                ? names.computeIfAbsent("", key -> new Names(file, sourceTypes, outside))
                 : names.get(file.path());
-        return known != null ? known : new Names(file, types.keySet(), outside);
+        return known != null ? known : new Names(file, sourceTypes, outside);
     }
 
     /** Whether a simple name is capitalised, or is that of a type among the sources. */

@@ -65,6 +65,7 @@ public final class MethodSummaries {
     private final Function<Callee, List<SqlUse>> declaredUses;
     private final BiFunction<MethodSummaries, TableName, Set<String>> assignedByJobs;
     private final Map<TableName, Optional<Set<String>>> assigned = new HashMap<>();
+    private final Map<Callee, Boolean> jobs = new HashMap<>();
     private final Map<Callee, Optional<MethodState>> bodies = new HashMap<>();
     private final Fixpoint<Target, RejectionSummary> rejections = new Fixpoint<>(key -> Set.of(
             Budget.separately(() -> summarize(key.callee(), key.receiver())).orElseGet(() -> declared(key.callee()))));
@@ -124,11 +125,11 @@ public final class MethodSummaries {
 
     /** Whether a method has {@code @FencedJob}. */
     public boolean isJob(Callee callee) {
-        return module.methods()
+        return jobs.computeIfAbsent(callee, key -> module.methods()
                 .signature(callee)
                 .filter(member ->
                         module.names(member.in().file()).has(member.method().annotations(), "FencedJob"))
-                .isPresent();
+                .isPresent());
     }
 
     boolean takesClaim(Callee callee) {

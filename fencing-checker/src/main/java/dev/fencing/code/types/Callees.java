@@ -157,6 +157,11 @@ public final class Callees {
                                 .isEmpty());
     }
 
+    /** Returns all that {@link #fits} reads of a call: the types of its arguments, unless it is a method reference. */
+    public Optional<List<StaticType>> fittedArguments(Expression.Call call) {
+        return types.syntax().isReference(call) ? Optional.empty() : Optional.of(new Overloads(types).arguments(call));
+    }
+
     private boolean isVisible(Callee callee) {
         return !module.methods().isPrivate(callee)
                 || module.type(callee.owner())

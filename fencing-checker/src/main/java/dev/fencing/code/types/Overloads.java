@@ -38,7 +38,7 @@ record Overloads(BodyTypes types) {
 
     /** Returns the methods that a call may name, the most likely first. */
     List<Callee> of(Expression.Call call, List<Callee> named) {
-        List<StaticType> arguments = call.arguments().stream().map(this::type).toList();
+        List<StaticType> arguments = arguments(call);
         List<Candidate> fitting = named.stream()
                 .map(each -> candidate(each, arguments))
                 .filter(each -> each.fit() != Fit.NEVER)
@@ -48,6 +48,10 @@ record Overloads(BodyTypes types) {
                 .sorted(Comparator.comparingInt(each -> -each.score()))
                 .map(Candidate::callee)
                 .toList();
+    }
+
+    List<StaticType> arguments(Expression.Call call) {
+        return call.arguments().stream().map(this::type).toList();
     }
 
     /** Whether a guess speaks against an overload, or it takes only keys and nothing shows that the call passes one. */

@@ -8,6 +8,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.TypeIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
@@ -22,14 +23,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the uses of a method or field. A use that cannot be resolved counts if its name matches. */
 public record Usages(ProgramIndex module) {
 
-    /** The uses of a name that change its variable or field. */
-    private record Changes(List<Mention> uses) {}
+    /** Some uses of a field's name, by the class that declares the field. Many classes can have one of that name. */
+    private record Namesakes(List<Mention> uses, TypeIndex byOwner) {}
+
     /**
      * Returns the calls of a method, or of one that it overrides, and the references to them, except in the method
      * itself.
@@ -60,19 +61,51 @@ public record Usages(ProgramIndex module) {
 
     /** Returns the reads and writes of a field. */
     public Stream<Mention> accesses(KnownField field) {
-        return accesses(
-                field, find(field.field().name(), field.in(), field.field().isPrivate()));
+        return accesses(field, false);
     }
 
-    private Stream<Mention> accesses(KnownField field, Stream<Mention> namesakes) {
-        return namesakes
-                .filter(use -> !Trees.nameOf(use.at()).isEmpty()
-                        && types(use).syntax().variable(use.at()).isEmpty())
+    /** Nearly all uses of a field are reads, which need not be resolved if only its changes are wanted. */
+    private Stream<Mention> accesses(KnownField field, boolean onlyChanges) {
+        String name = field.field().name();
+        Stream<Mention> others = field.field().isPrivate()
+                ? Stream.empty()
+                : Stream.of(name)
+                        .map(key -> module.shared(
+                                Namesakes.class, name + " " + onlyChanges, () -> namesakes(name, onlyChanges)))
+                        .flatMap(all ->
+                                TypeIndex.select(
+                                        all.uses(),
+                                        all.byOwner().related(field.in().type().qualifiedName()))
+                                        .stream());
+        return ownFileFirst(name, field.in(), others)
+                .filter(this::mayBeField)
                 .filter(use -> types(use)
                         .field(use.at())
                         .map(found -> found.in().isSame(field.in()))
                         .orElseGet(() -> field.field().isPrivate()
                                 || types(use).owners(use.at()).isEmpty()));
+    }
+
+    private Namesakes namesakes(String name, boolean onlyChanges) {
+        List<Mention> uses = module.mentions()
+                .find(name)
+                .filter(use -> (!onlyChanges || change(use).isPresent()) && mayBeField(use))
+                .toList();
+        TypeIndex byOwner = new TypeIndex(module);
+        for (int i = 0; i < uses.size(); i++) {
+            Optional<KnownField> field = types(uses.get(i)).field(uses.get(i).at());
+            if (field.isPresent()) {
+                byOwner.add(i, field.get().in().type().qualifiedName());
+            } else {
+                byOwner.addUnknown(i);
+            }
+        }
+        return new Namesakes(uses, byOwner);
+    }
+
+    private boolean mayBeField(Mention use) {
+        return !Trees.nameOf(use.at()).isEmpty()
+                && types(use).syntax().variable(use.at()).isEmpty();
     }
 
     /** Returns the accesses of a field, and the calls of its simple getters. */
@@ -109,15 +142,7 @@ public record Usages(ProgramIndex module) {
 
     /** Returns the assignments, increments and decrements of a field. */
     public List<Mention> writes(KnownField field) {
-        String name = field.field().name();
-        // Many classes can have a field of one name, and nearly all of its uses are reads.
-        Supplier<Changes> search = () -> new Changes(module.mentions()
-                .find(name)
-                .filter(use -> change(use).isPresent())
-                .toList());
-        Stream<Mention> others =
-                field.field().isPrivate() ? Stream.empty() : module.shared(Changes.class, name, search).uses().stream();
-        return accesses(field, ownFileFirst(name, field.in(), others))
+        return accesses(field, true)
                 .flatMap(use -> change(use).map(at -> new Mention(use.member(), at)).stream())
                 .toList();
     }

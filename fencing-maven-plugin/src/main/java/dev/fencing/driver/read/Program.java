@@ -144,6 +144,7 @@ public final class Program implements AutoCloseable {
                     new FileRelations(
                             ofFiles((user, used) -> relations.withUsed(user).contains(used)),
                             ofFiles(relations::runTogether),
+                            path -> Optional.ofNullable(moduleOfFile.get(path)),
                             this::isCalledElsewhere),
                     trees);
             sources.configureNames(names.prefixes(), names::isInSchema);

@@ -16,7 +16,6 @@ import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.execution.Contexts;
 import dev.fencing.code.execution.Contexts.Context;
 import dev.fencing.code.execution.Handlers;
-import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Start;
 import dev.fencing.code.paths.PathStep;
 import dev.fencing.code.paths.PathWrite;
@@ -26,9 +25,12 @@ import dev.fencing.code.paths.Reach.Verdict;
 import dev.fencing.code.paths.Remedies;
 import dev.fencing.code.paths.ReportedPath;
 import dev.fencing.code.paths.UnclearInjection;
+import dev.fencing.code.paths.WideCalls;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.state.Allowance;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CallPaths;
@@ -124,6 +126,7 @@ public final class PathCheck {
                     .forEach(route -> entries.add(
                             entryPoint(route, route.verdict() != Verdict.ACCEPTED && allowed.contains(table(route)))));
             paths.steps(member).forEach(step -> list(step, findings));
+            paths.unfollowed(member).forEach(call -> findings.put(tooWide(call).in(file)));
             new StoredWriterCheck(graph, paths).check(member, findings);
             checked.mismatches(member)
                     .forEach(each -> findings.add(
@@ -149,6 +152,15 @@ public final class PathCheck {
         return descriptions.jobs(code, table);
     }
 
+    private static Problem tooWide(Expression.Call call) {
+        return new Problem(
+                Rule.UnverifiableWrite,
+                call.span(),
+                "This call may write a fenced table, and was not followed: the calls of '" + call.name()
+                        + "' and the methods that they may run exceed " + WideCalls.LIMIT + ".",
+                "Let the callers share one method that makes this call, or give the receiver a narrower type.");
+    }
+
     private Optional<Remedies> remedies() {
         if (checksEveryFile && remedies == null) {
             remedies = new Remedies(orm, paths);
@@ -170,10 +182,7 @@ public final class PathCheck {
             return own.stream();
         }
         // The other module was checked before this one existed, so its paths are judged where they arrive.
-        Stream<ReportedPath> foreign = Links.of(graph).to(step.member()).stream()
-                .filter(link -> !contexts.isChecked(link.caller()))
-                .flatMap(link -> contexts.at(link).stream())
-                .filter(Context::foreign)
+        Stream<ReportedPath> foreign = contexts.fromOtherModules(step.member()).stream()
                 .map(context -> new ReportedPath(
                         step,
                         context.start(),
