@@ -125,11 +125,13 @@ public final class MethodSummaries {
 
     /** Whether a method has {@code @FencedJob}. */
     public boolean isJob(Callee callee) {
-        return jobs.computeIfAbsent(callee, key -> module.methods()
-                .signature(callee)
-                .filter(member ->
-                        module.names(member.in().file()).has(member.method().annotations(), "FencedJob"))
-                .isPresent());
+        return jobs.computeIfAbsent(
+                callee,
+                key -> module.methods()
+                        .signature(callee)
+                        .filter(member -> module.names(member.in().file())
+                                .has(member.method().annotations(), "FencedJob"))
+                        .isPresent());
     }
 
     boolean takesClaim(Callee callee) {
