@@ -21,8 +21,11 @@ public final class Budget {
 
     private static final ThreadLocal<@Nullable Budget> CURRENT = new ThreadLocal<>();
 
+    private static final ThreadLocal<@Nullable Total> TOTAL = new ThreadLocal<>();
+
     private long steps;
     private long visits;
+    private @Nullable Total total;
 
     /** Runs work at the expense of this budget, and returns its result unless the budget is exhausted. */
     public <T> Optional<T> run(Supplier<T> work) {
@@ -31,6 +34,7 @@ public final class Budget {
         }
         Budget outer = CURRENT.get();
         CURRENT.set(this);
+        total = TOTAL.get();
         try {
             T result = work.get();
             return isExhausted() ? Optional.empty() : Optional.of(result);
@@ -55,11 +59,29 @@ public final class Budget {
         return new Budget().run(work);
     }
 
+    /**
+     * Runs work whose budgets may take only so many steps together, and returns its result unless they take more. Even
+     * a separate computation is then abandoned, so the work must not share its caches with other work.
+     */
+    public static <T> Optional<T> inTotal(long limit, Supplier<T> work) {
+        TOTAL.set(new Total(limit));
+        try {
+            return Optional.of(work.get());
+        } catch (TotalExhausted abandoned) {
+            return Optional.empty();
+        } finally {
+            TOTAL.remove();
+        }
+    }
+
     /** Charges the current budget, and abandons its work if that exhausts it. */
     public static void spend(long amount) {
         Budget current = CURRENT.get();
         if (current != null) {
             current.steps += amount;
+            if (current.total != null) {
+                current.total.spend(amount);
+            }
             if (current.isExhausted()) {
                 throw new Exhausted();
             }
@@ -74,6 +96,9 @@ public final class Budget {
         Budget current = CURRENT.get();
         if (current != null) {
             current.visits += nodes;
+            if (current.total != null) {
+                current.total.left -= nodes;
+            }
         }
     }
 
@@ -95,6 +120,28 @@ public final class Budget {
 
     public boolean isExhausted() {
         return steps() > MAX_STEPS;
+    }
+
+    private static final class Total {
+        private long left;
+
+        Total(long limit) {
+            left = limit;
+        }
+
+        void spend(long amount) {
+            left -= amount;
+            if (left < 0) {
+                throw new TotalExhausted();
+            }
+        }
+    }
+
+    /** It is an error, so that it passes the handlers that turn the failure of one file into a finding. */
+    private static final class TotalExhausted extends Error {
+        TotalExhausted() {
+            super(null, null, false, false);
+        }
     }
 
     private static final class Exhausted extends RuntimeException {

@@ -281,7 +281,12 @@ final class Compilation implements TaskListener {
             // Matching uses up the entries of a baseline, so looking ahead needs a second one.
             CompilerBaseline ahead = baselines.get();
             trial = Optional.of(new CompilerTrial(
-                    made, module, all, (file, found) -> open(file, found, ahead), finding -> severity(finding, state)));
+                    made,
+                    module,
+                    all,
+                    (file, found) -> open(file, found, ahead),
+                    finding -> severity(finding, state),
+                    this::note));
         }
         if (baseline.isOfLargerBuild()
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {

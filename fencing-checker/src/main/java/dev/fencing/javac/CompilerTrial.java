@@ -5,6 +5,7 @@ import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.checks.file.Suppressions;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.Finding;
@@ -15,8 +16,11 @@ import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +31,7 @@ final class CompilerTrial {
     private final Declarations tables;
     private final BiFunction<SourceFile, List<Finding>, List<Finding>> open;
     private final Function<Finding, Severity> severities;
+    private final Consumer<String> notes;
     private @Nullable Function<Finding, Explained> trial;
 
     /** {@code open} selects the findings of a file that javac will report, if their rules are on. */
@@ -35,7 +40,9 @@ final class CompilerTrial {
             Module checked,
             Declarations tables,
             BiFunction<SourceFile, List<Finding>, List<Finding>> open,
-            Function<Finding, Severity> severities) {
+            Function<Finding, Severity> severities,
+            Consumer<String> notes) {
+        this.notes = notes;
         this.open = open;
         this.severities = severities;
         this.checker = checker;
@@ -61,9 +68,15 @@ final class CompilerTrial {
                         (int) file.text().substring(0, offset + 1).lines().count())
                 .sum();
         List<Finding> all = findings(checker, index);
-        Trial.membersAtFault(ConfiguredModule.index(checked), all)
-                .ifPresent(members -> ConfiguredModule.limit(assuming, checker, members));
-        Trial compared = new Trial(index, all, findings(assuming, index), lines);
+        Optional<List<Member>> atFault = Trial.membersAtFault(ConfiguredModule.index(checked), all);
+        Supplier<List<Finding>> check = () -> {
+            atFault.ifPresent(members -> ConfiguredModule.limit(assuming, checker, members));
+            return findings(assuming, index);
+        };
+        Optional<Trial> compared = Trial.run(index, all, check, lines);
+        if (compared.isEmpty()) {
+            notes.accept(Trial.STOPPED);
+        }
         List<Finding> reported = index.files().stream()
                 .filter(file -> !file.text().isEmpty())
                 .flatMap(file -> open
@@ -75,7 +88,8 @@ final class CompilerTrial {
         RootCauses causes = new RootCauses(reported, severities, each -> lines.applyAsInt(each.path(), each.start()));
         // javac may stop before it reaches the file of the cause, so no finding can be left to it.
         return finding -> {
-            Explained own = compared.explain(finding);
+            Explained own =
+                    compared.map(each -> each.explain(finding)).orElseGet(() -> new Explained(finding, List.of()));
             Finding shown = causes.of(finding)
                     .map(cause -> causes.referringTo(own.finding(), cause))
                     .orElseGet(() -> causes.alone(own.finding()));

@@ -85,8 +85,8 @@ public final class BuildRun {
                 modules.stream().filter(CheckedModule::isSelected).toList();
         List<BaselineEntry> stale =
                 together.stale().stream().filter(view.ownedBy(selected)).toList();
-        selected.forEach(
-                module -> reports.put(module.module().name(), module.suppressedAs(together, explanations::explained)));
+        selected.forEach(module -> reports.put(
+                module.module().name(), explanations.explained(each -> module.suppressedAs(together, each))));
         // What pruning would change is said once for the whole build, in a module that it concerns.
         selected.stream()
                 .filter(module -> stale.isEmpty() || stale.stream().anyMatch(view.ownedBy(List.of(module))))

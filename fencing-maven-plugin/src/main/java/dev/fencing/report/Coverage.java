@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param counts the number of inputs of each kind
  * @param unreadable the number of files that could not be read completely
  * @param opaque database objects that may write and cannot be read, each with the reason
- * @param notes warnings about the configuration
+ * @param notes warnings about the configuration or the run
  * @param sqlFiles the paths of the migrations and scripts
  * @param inputs the status of each file and skipped part
  * @param guards the state of the guards, as far as it is shown
@@ -77,6 +77,22 @@ public record Coverage(
         opaque = List.copyOf(opaque);
         notes = List.copyOf(notes);
         inputs = List.copyOf(inputs);
+    }
+
+    Coverage withNote(String note) {
+        List<String> all = Stream.concat(notes.stream(), Stream.of(note)).toList();
+        return new Coverage(
+                tables,
+                withoutEpochColumn,
+                counts,
+                unreadable,
+                opaque,
+                all,
+                inputs,
+                sqlFiles,
+                overrides,
+                guards,
+                lacksClassPath);
     }
 
     public int count(Kind kind) {

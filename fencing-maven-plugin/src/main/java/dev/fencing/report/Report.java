@@ -113,6 +113,10 @@ public record Report(
                 outdated);
     }
 
+    public Report withNote(String note) {
+        return new Report(findings, baselined, stale, sites, coverage.withNote(note), entryPoints, steps, outdated);
+    }
+
     public Report withSteps(List<JobStep> found) {
         return new Report(findings, baselined, stale, sites, coverage, entryPoints, found, outdated);
     }

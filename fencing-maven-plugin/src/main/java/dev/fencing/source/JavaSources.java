@@ -528,18 +528,27 @@ public final class JavaSources {
         }
     }
 
+    /** Returns the line that says why a {@link #trial} has explained nothing. */
+    public static String trialStopped() {
+        return Trial.STOPPED;
+    }
+
     /** Whether an assumption can have a part in this finding. */
     public static boolean mayExplain(Finding finding) {
         return Trial.mayExplain(finding);
     }
 
-    /** Checks a copy of the sources with every premise granted, and explains the earlier findings by that. */
-    public Function<Finding, Explained> trial(
+    /**
+     * Checks a copy of the sources with every premise granted, and explains the earlier findings by that. Returns
+     * nothing past the budget of that check.
+     */
+    public Optional<Function<Finding, Explained>> trial(
             List<Finding> before, Function<JavaSources, List<Finding>> check, ToIntBiFunction<String, Integer> lines) {
         JavaSources assuming = new JavaSources(read, others, unreadable, ConfiguredModule.assumingAll(module), parser);
         assuming.focus = Trial.membersAtFault(index(), before)
                 .flatMap(members -> last.map(each -> each.focusOn(members)))
                 .orElse(Focus.NONE);
-        return new Trial(assuming.index(), before, check.apply(assuming), lines)::explain;
+        return Trial.run(assuming.index(), before, () -> check.apply(assuming), lines)
+                .map(trial -> trial::explain);
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.driver.find;
 
 import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Keeps the programs with errors that an assumption may settle, and checks one again only if the baseline leaves such
@@ -21,10 +23,11 @@ import java.util.function.Supplier;
  */
 public final class Explanations {
 
-    private final Map<Finding, Supplier<Function<Finding, Explained>>> trials = new HashMap<>();
-    private final Map<ProgramCheck, Function<Finding, Explained>> done = new HashMap<>();
+    private final Map<Finding, Supplier<Optional<Function<Finding, Explained>>>> trials = new HashMap<>();
+    private final Map<ProgramCheck, Optional<Function<Finding, Explained>>> done = new HashMap<>();
     private final FenceChoice fences = new FenceChoice();
     private final DoneSetUp setUp = new DoneSetUp();
+    private boolean hasStoppedTrial;
 
     /** Returns whether the program must stay open. */
     public boolean add(ProgramCheck check, Map<LoadedModule, ProgramCheck.Found> found, Optional<Protocols> shared) {
@@ -39,18 +42,30 @@ public final class Explanations {
         return !open.isEmpty();
     }
 
-    public ReportedFinding explained(ReportedFinding reported) {
+    /** Returns the report of a module with its findings explained. {@code report} applies that change to them. */
+    public Report explained(Function<UnaryOperator<ReportedFinding>, Report> report) {
+        hasStoppedTrial = false;
+        Report result = report.apply(this::explained);
+        return hasStoppedTrial ? result.withNote(JavaSources.trialStopped()) : result;
+    }
+
+    private ReportedFinding explained(ReportedFinding reported) {
         ReportedFinding tried = withAssumptions(reported);
         return tried.explained(setUp.removeFrom(fences.apply(tried.finding())), tried.offers());
     }
 
     private ReportedFinding withAssumptions(ReportedFinding reported) {
-        Supplier<Function<Finding, Explained>> trial =
+        Supplier<Optional<Function<Finding, Explained>>> trial =
                 trials.get(reported.fingerprint().finding());
         if (trial == null || reported.severity() != Severity.ERROR) {
             return reported;
         }
-        Explained result = trial.get().apply(reported.finding());
+        Optional<Function<Finding, Explained>> explanation = trial.get();
+        if (explanation.isEmpty()) {
+            hasStoppedTrial = true;
+            return reported;
+        }
+        Explained result = explanation.get().apply(reported.finding());
         return reported.explained(result.finding(), result.offers());
     }
 }

@@ -194,7 +194,7 @@ public final class ProgramCheck {
     }
 
     /** Checks the program again, with every premise granted. */
-    Function<Finding, Explained> trial(List<Finding> before, Optional<Protocols> shared) {
+    Optional<Function<Finding, Explained>> trial(List<Finding> before, Optional<Protocols> shared) {
         return sources.trial(
                 before,
                 assuming -> findings(new ProgramCheck(this, assuming).run(shared)),

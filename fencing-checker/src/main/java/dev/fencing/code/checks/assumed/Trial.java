@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.assumed;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.assumptions.Doubt;
 import dev.fencing.code.calls.CallGraph;
@@ -22,9 +23,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,8 +36,17 @@ import java.util.stream.Stream;
  * Explains errors by a second check in which every premise was granted. An error that has gone there gets the
  * assumptions on which its code relied. One that has stayed, or has given way to another, gets the step that is still
  * missing.
+ *
+ * <p>The second check has a budget of its own, so that it adds little to the time of a large first check.
  */
 public final class Trial {
+    private static final long MAX_STEPS = 8_000_000;
+
+    /** Tells the user that the second check has exhausted its budget. */
+    public static final String STOPPED = String.format(
+            Locale.ROOT,
+            "The search for assumptions stopped at its limit of %,d steps, so none is offered for these errors.",
+            MAX_STEPS);
 
     private static final Set<Rule> OF_PROOFS =
             Set.of(Rule.UnfencedWrite, Rule.UnfencedClaim, Rule.UnfencedAcknowledgement);
@@ -50,11 +62,19 @@ public final class Trial {
     private final Map<Place, Set<Doubt>> needed = new HashMap<>();
 
     /**
-     * Compares the findings of the two checks.
+     * Runs the second check, and compares the findings of the two. Returns nothing past the budget.
      *
      * @param lines gives the line of an offset in the analysed text of a file
      */
-    public Trial(
+    public static Optional<Trial> run(
+            ProgramIndex module,
+            List<Finding> before,
+            Supplier<List<Finding>> check,
+            ToIntBiFunction<String, Integer> lines) {
+        return Budget.inTotal(MAX_STEPS, check).map(after -> new Trial(module, before, after, lines));
+    }
+
+    private Trial(
             ProgramIndex module, List<Finding> before, List<Finding> after, ToIntBiFunction<String, Integer> lines) {
         this.graph = CallGraph.of(module);
         this.assumptions = Assumptions.of(module);
