@@ -9,7 +9,10 @@ import java.util.function.Supplier;
 
 /** The system properties with which the corpus observes the analysis in both front ends. They are not released API. */
 public final class Diagnostics {
-    /** Names a file that receives one line for each evaluated member: its outcome, its name and its steps. */
+    /**
+     * Names a file that receives one line for each evaluated member, and for each proof about a claim table: its
+     * outcome, its name and its steps.
+     */
     public static final String STATISTICS = "fencing.statistics";
 
     private Diagnostics() {}
@@ -30,6 +33,10 @@ public final class Diagnostics {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write " + file + ", which " + STATISTICS + " names.", e);
         }
+    }
+
+    public static String lineOfProof(String name, Budget budget) {
+        return "interpreted\t" + name + "\t" + budget.steps() + "\n";
     }
 
     public static String line(String member, Budget budget) {

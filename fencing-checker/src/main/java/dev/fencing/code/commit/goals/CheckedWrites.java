@@ -80,6 +80,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private final Map<Member, WriteProof> proofs = new HashMap<>();
     private final Map<Member, CallOperands> operands = new HashMap<>();
     private final Map<Question, Reach.Check> verdicts = new HashMap<>();
+    private final SharedLocks locks;
     private final Supplier<Stream<Member>> compiled;
     private @Nullable Boolean hasCheckInWrite;
 
@@ -100,6 +101,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 && declarations.fenced().stream().anyMatch(table -> !table.hasEpochColumn());
         this.writes = writes;
         this.reachesWrite = reachesWrite;
+        this.locks = new SharedLocks(model, reachesWrite);
     }
 
     @Override
@@ -118,14 +120,14 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 (model.has(member, Effect.CHECKS) || model.claimMethods().areReachedFrom(member))
                         && (reach.check() == Reach.Check.PROVED || addsTransaction(member));
         return verdicts.computeIfAbsent(new Question(member, code.span(), reach.table(), mayProve), key -> {
-            List<Site> unproved = mayProve ? unproved(member, code, reach.table()) : null;
             if ((mayProve && isProved(member, code, reach.table(), Set.of()))
                     || isProvedInCallers(member, code, reach.table())) {
                 return Reach.Check.PROVED;
             }
-            boolean isCompiled = unproved != null
+            boolean isCompiled = mayProve
                     && View.of(model.module()) == View.ONE_MODULE
-                    && unproved.stream().allMatch(site -> site.member().isCompiled());
+                    && open(member, code, reach.table()).stream()
+                            .allMatch(site -> site.member().isCompiled());
             boolean mayHaveUnseenCheck = model.has(member, Effect.UNSEEN) && !commitsAlone(member, code);
             return isCompiled || mayHaveUnseenCheck ? Reach.Check.UNSEEN : Reach.Check.NONE;
         });
@@ -170,7 +172,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     /** Whether all writes below an expression are proved. It records the assumptions on which they then depend. */
     private boolean isProved(Member member, Expression code, FencedTable table, Set<Doubt> further) {
-        if (!unproved(member, code, table).isEmpty()) {
+        if (!open(member, code, table).isEmpty()) {
             return false;
         }
         WriteProof proof = proof(member);
@@ -422,9 +424,22 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 && operands(member).mayMixAnywhere();
     }
 
-    /** Returns the writes below an expression that may commit unchecked, or that the interpreter has not met. */
+    /** Returns the unproved writes below an expression. A proof that cannot succeed is not run, and so meets none. */
+    private List<Site> open(Member member, Expression code, FencedTable table) {
+        if (locks.mayProtectWriteOf(member)) {
+            return unproved(member, code, table);
+        }
+        WriteProof empty = new WriteProof(model, writes, reachesWrite);
+        empty.isComplete = true;
+        return unproved(empty, member, code, table);
+    }
+
     private List<Site> unproved(Member member, Expression code, FencedTable table) {
-        WriteProof proof = proof(member);
+        return unproved(proof(member), member, code, table);
+    }
+
+    /** Returns the writes below an expression that may commit unchecked, or that the interpreter has not met. */
+    private List<Site> unproved(WriteProof proof, Member member, Expression code, FencedTable table) {
         Span root = proof.siteOf(model.graph().body(member), code);
         List<Site> expected = new ArrayList<>(
                 proof.sites(root, member, write -> write.at().span().equals(code.span())));

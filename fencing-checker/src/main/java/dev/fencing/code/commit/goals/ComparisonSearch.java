@@ -68,6 +68,8 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
     private final Set<Identity.Step> read = new HashSet<>();
     private final Set<Identity.Step> assigned = new HashSet<>();
     private final Map<Position, Span> roots = new HashMap<>();
+    private int restarts;
+    private boolean lacksStatus;
     private boolean isComplete;
     private boolean checksInSql;
     private boolean mayWrite;
@@ -91,6 +93,16 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
 
     Stream<Member> lockingMethods() {
         return comparisons.keySet().stream().map(each -> each.lock().member());
+    }
+
+    /**
+     * Whether a search from a caller could list nothing new below this method: each comparison counts already, and each
+     * check fixes the status, so that no constant of a caller can decide which rows pass.
+     */
+    boolean hasFoundAll() {
+        return !statements.isEmpty()
+                && !lacksStatus
+                && comparisons.keySet().stream().allMatch(this::hasJudgedEpoch);
     }
 
     boolean comparesOperand(int position) {
@@ -136,8 +148,15 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
 
     @Override
     public void restart() {
+        restarts++;
+        lacksStatus = false;
         conditions.clear();
         statements.clear();
+    }
+
+    @Override
+    public int revision() {
+        return restarts + read.size() + claimed.size() + Collections.frequency(comparisons.values(), false);
     }
 
     @Override
@@ -184,6 +203,7 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
 
     @Override
     public boolean judgesCondition(CallStack stack, RowSource source, LockedRow row) {
+        lacksStatus |= row.status().isEmpty();
         conditions.add(new Condition(source.at(), source.tests(row).collect(Collectors.toSet())));
         statements.putIfAbsent(
                 new RowStatement(

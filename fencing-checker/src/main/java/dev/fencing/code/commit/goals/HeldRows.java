@@ -123,6 +123,7 @@ public final class HeldRows {
                 // A caller's transaction goes on after the proved method has returned.
                 Optional<Gap> gap = proofs.gap()
                         .or(() -> chain.stream()
+                                .filter(sharingTransaction(member, proofs, runs)::contains)
                                 .filter(each -> each.hasSourceBody()
                                         && model.mayBegin(each)
                                         && model.has(each, Effect.BYPASSES_ENTITIES))
@@ -148,6 +149,17 @@ public final class HeldRows {
         return Objects.requireNonNull(entities.get(member));
     }
 
+    /**
+     * Returns a member and the callers whose code may run while its row is locked. An isolated method that has the
+     * proof has taken that lock itself, and ends it before any caller goes on.
+     */
+    private Set<Member> sharingTransaction(Member member, Outcome<EntityProof> proofs, Map<Member, EntityProof> runs) {
+        return model.callersUpTo(
+                member,
+                each -> proofs.found().contains(runs.get(each))
+                        && model.isolation().isIsolated(each));
+    }
+
     private Gap unlocked(Member member) {
         return model.jobLoads()
                 .firstIn(member)
@@ -160,7 +172,8 @@ public final class HeldRows {
         // A question that comes up again while it is being answered proves nothing.
         if (statements.putIfAbsent(key, RowLock.NONE) == null) {
             Set<Member> chain = chainOf(member);
-            Predicate<Member> mayProve = withLock(member, chain, each -> model.has(each, Effect.CHECKS));
+            Predicate<Member> mayProve = withLock(member, chain, each -> model.has(each, Effect.CHECKS))
+                    .and(new SharedLocks(model, chain::contains)::mayProtectWriteOf);
             Set<Span> sites = calls.isEmpty() ? Set.of(member.method().span()) : calls;
             climb(
                             member,

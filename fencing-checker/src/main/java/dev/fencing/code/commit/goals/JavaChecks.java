@@ -17,10 +17,12 @@ import dev.fencing.code.commit.statements.ExecutedSql;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.tree.Span;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,15 +93,36 @@ public final class JavaChecks implements ComparisonJudge {
             // The searches themselves rely on no such check.
             above = Set.of();
             if (model.sql().hasClaimTables()) {
-                for (Member member : model.graph().members().toList()) {
-                    if (Budget.separately(() -> mayHaveCheck(member)).orElse(false)) {
-                        searches.put(member, ComparisonSearch.in(member, prover));
-                    }
-                }
+                searchAll();
                 above = model.links().above(searches.values().stream().flatMap(ComparisonSearch::lockingMethods));
             }
         }
         return above;
+    }
+
+    /**
+     * Skips the methods that reach a lock only through isolated methods whose searches have found all. Such a lock ends
+     * before the caller goes on, so the caller has no check of its own. A skipped search could at worst lose a check,
+     * which makes a proof fail.
+     */
+    private void searchAll() {
+        List<Member> candidates = model.graph()
+                .members()
+                .filter(each -> Budget.separately(() -> mayHaveCheck(each)).orElse(false))
+                .toList();
+        Stream<Member> locks = model.below(candidates, Effect.LOCKS_KEY).stream()
+                .filter(each -> model.effects().hasItself(each, Effect.LOCKS_KEY));
+        Set<Member> isolated =
+                candidates.stream().filter(model.isolation()::isIsolated).collect(Collectors.toSet());
+        Set<Member> open = model.links()
+                .above(
+                        locks,
+                        each -> !isolated.contains(each) || !searchIn(each).hasFoundAll());
+        candidates.stream().filter(open::contains).forEach(this::searchIn);
+    }
+
+    private ComparisonSearch searchIn(Member member) {
+        return searches.computeIfAbsent(member, key -> ComparisonSearch.in(member, prover));
     }
 
     private boolean mayHaveCheck(Member member) {

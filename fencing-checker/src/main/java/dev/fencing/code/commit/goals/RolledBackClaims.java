@@ -55,10 +55,23 @@ final class RolledBackClaims implements Goal, ComparisonListener {
     private final Predicate<ClaimTable> repeatsEpochs;
     private final Set<ConnectionId> claiming = new HashSet<>();
     private final Set<ClaimTable> claimed = new LinkedHashSet<>();
+    private boolean letsClaimOut;
 
     RolledBackClaims(TransactionModel model, Predicate<ClaimTable> repeatsEpochs) {
         this.model = model;
         this.repeatsEpochs = repeatsEpochs;
+    }
+
+    /** Whether a value from an uncommitted claim may be returned, thrown or left in a field. */
+    boolean letsClaimOut() {
+        return letsClaimOut;
+    }
+
+    @Override
+    public void ended(State.Result end) {
+        letsClaimOut |= Stream.concat(
+                        Stream.of(end.value()), end.state().values().ofNamedFields())
+                .anyMatch(value -> value.has(Tracked.Taint.UNCOMMITTED));
     }
 
     @Override
@@ -76,6 +89,11 @@ final class RolledBackClaims implements Goal, ComparisonListener {
     public boolean needs(Member callee, State state) {
         return (state.marks().contains(new Mark.RolledBack()) || isUncommitted(state))
                 && (model.has(callee, Effect.CHECKS) || model.claimMethods().isGivenClaim(callee));
+    }
+
+    @Override
+    public int revision() {
+        return claiming.size() + claimed.size();
     }
 
     @Override

@@ -96,6 +96,12 @@ abstract class RowProof implements SiteGoal, RowListener, GapListener, PairingLi
         return chain.contains(other) || KeyFields.mayAssign(other, keyFields);
     }
 
+    /** Each further field of a key selects more callees. */
+    @Override
+    public int revision() {
+        return keyFields.size();
+    }
+
     @Override
     public void assume(ClaimKeys.Pairing pairing) {
         pairings.add(pairing);

@@ -48,6 +48,7 @@ public final class WorkerFaults {
     private final Prover prover;
     private final TransactionModel model;
     private final Declarations declarations;
+    private final RollbackSearches rollbacks;
     private final Map<Member, List<Fault>> found = new HashMap<>();
     private @Nullable Set<Member> aboveLongClaims;
 
@@ -55,6 +56,7 @@ public final class WorkerFaults {
         this.prover = prover;
         this.model = prover.model();
         this.declarations = declarations;
+        this.rollbacks = new RollbackSearches(prover, this::repeatsEpochs);
     }
 
     /** Returns the faults that show in a method, and in none of its callees. */
@@ -185,10 +187,10 @@ public final class WorkerFaults {
         if (!aboveLongClaims().contains(member)) {
             return Stream.empty();
         }
-        RolledBackClaims goal = new RolledBackClaims(model, this::repeatsEpochs);
-        return prover.run(goal, member, model.spring().passage(member))
-                ? goal.faults.stream()
-                : limit(member, "it uses its claim after a rollback");
+        return rollbacks
+                .faults(member)
+                .map(List::stream)
+                .orElseGet(() -> limit(member, "it uses its claim after a rollback"));
     }
 
     /** Returns the methods in and below which work may begin before its claim has committed. */

@@ -65,6 +65,7 @@ record DetachedCode(Interpreter run) {
                 (state.isInTransaction() && !maySwallow
                                 ? state.unmarked(Mark.IgnoresCaller.class::isInstance)
                                 : state.marked(new Mark.IgnoresCaller()))
+                        .unmarked(DetachedCode::isOfOpenContext)
                         .marks(),
                 state.position());
         List<State> ends = new ArrayList<>();
@@ -94,5 +95,14 @@ record DetachedCode(Interpreter run) {
                         .add(exit.in(
                                 isDisturbed.test(exit.state()) ? result.updateAll(Transaction::restarted) : result)));
         return result;
+    }
+
+    /**
+     * Whether a mark is about the persistence context of a caller's transaction. The code gets other contexts, and its
+     * caller goes on with its own marks. So without these, paths that differ only in them share one outcome.
+     */
+    private static boolean isOfOpenContext(Mark mark) {
+        return mark instanceof Mark.Unflushed
+                || (mark instanceof Mark.Loaded loaded && !loaded.connection().isNone());
     }
 }

@@ -74,10 +74,11 @@ record FirstMethod(Interpreter run, Member first) {
                         arguments,
                         state));
         run.hooks.misses.returned(ends);
-        Stream.concat(
-                        ends.stream().map(State.Result::state),
-                        frame.exits().all().stream().map(Exits.Exit::state))
-                .forEach(state -> run.ends.mayCommit(state, Gap.mayCommit("the caller of " + frame.name())));
+        Stream.concat(ends.stream(), frame.exits().all().stream().map(Exits.Exit::result))
+                .forEach(end -> {
+                    run.goal.ended(end);
+                    run.ends.mayCommit(end.state(), Gap.mayCommit("the caller of " + frame.name()));
+                });
     }
 
     private Tracked input(Frame frame, Parameter parameter, int position) {

@@ -28,11 +28,22 @@ public interface Goal {
         return Optional.empty();
     }
 
+    /**
+     * Returns a number that grows whenever it changes its answers to the interpreter, or forgets what it was told. A
+     * call that was interpreted before that is {@linkplain RepeatedCalls not reused}.
+     */
+    default int revision() {
+        return 0;
+    }
+
     /** Learns of each call, after its operands have been evaluated. */
     default void calling(Invocation call, State state) {}
 
     /** Learns of each call whose code is not followed. */
     default void handedOver(Invocation call) {}
+
+    /** Sees each way out of the first method, with its result or its exception. */
+    default void ended(State.Result end) {}
 
     /** Sees each result of a claim method, and returns the result with which the path goes on. */
     default State.Result claimed(State.Result result) {

@@ -1,6 +1,7 @@
 package dev.fencing.code.commit.interpreter;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.budget.Diagnostics;
 import dev.fencing.code.commit.Gap;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.rows.ComparisonJudge;
@@ -32,10 +33,13 @@ public final class Prover {
     /** Runs a method with unknown arguments, and returns whether that finished within its budget. */
     public boolean run(Goal goal, Member member, Passage proxied) {
         Hooks hooks = new Hooks(goal, listed);
+        Budget budget = new Budget();
         boolean isComplete = model.assumptions()
                 .during(
                         goal.assumed(),
-                        () -> new Budget().attempt(() -> new Interpreter(this, goal, hooks, member).run(proxied)));
+                        () -> budget.attempt(() -> new Interpreter(this, goal, hooks, member).run(proxied)));
+        Diagnostics.record(
+                () -> Diagnostics.lineOfProof(goal.getClass().getSimpleName() + "(" + Gap.name(member) + ")", budget));
         if (!isComplete) {
             hooks.sites.giveUp(member.method().span(), Gap.TOO_LONG);
         }

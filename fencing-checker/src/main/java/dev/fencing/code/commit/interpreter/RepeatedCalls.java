@@ -2,6 +2,8 @@ package dev.fencing.code.commit.interpreter;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.code.commit.claimcheck.ClaimKeys;
+import dev.fencing.code.commit.rows.RowTracker;
+import dev.fencing.code.commit.rows.Traces;
 import dev.fencing.code.commit.state.ClaimId;
 import dev.fencing.code.commit.state.ConnectionId;
 import dev.fencing.code.commit.state.Exits;
@@ -38,6 +40,10 @@ import java.util.stream.Stream;
  * uses a field, or it searches all slots, as when a new claim retires an old one. Each such access is recorded, and so
  * is each use of such a mark. If none reaches a value that differs, the callee would take the same paths, tell the goal
  * what it has told it before, and leave those values as they are.
+ *
+ * <p>What is known of a locked row is in its transaction, and so in the input. Its key is in a field's slot, and its
+ * query is fixed by its place. All else that the {@link RowTracker} keeps is either {@link Learnt}, or is repeated by
+ * its {@link Traces}.
  */
 final class RepeatedCalls {
 
@@ -55,10 +61,22 @@ final class RepeatedCalls {
 
     /** What the run knows outside its states, as far as it concerns one call. */
     private record Learnt(
-            int lastPlace, ClaimKeys.Snapshot keys, int ownClaims, Map<Integer, Map<Identity.Step, Identity>> fields) {}
+            int lastPlace,
+            ClaimKeys.Snapshot keys,
+            int ownClaims,
+            int goalRevision,
+            boolean hasRows,
+            int statusTests,
+            Map<Integer, Map<Identity.Step, Identity>> fields) {}
 
     private record Earlier(
-            Input input, Learnt learnt, State entry, Set<Slots.Access> accesses, int skippedCallees, Outcome outcome) {
+            Input input,
+            Learnt learnt,
+            State entry,
+            Set<Slots.Access> accesses,
+            int skippedCallees,
+            Map<Object, Runnable> traces,
+            Outcome outcome) {
 
         /** Whether a state differs from its own only in slots and marks that the callee has not used. */
         boolean covers(State state) {
@@ -91,8 +109,7 @@ final class RepeatedCalls {
     Outcome of(
             Frame.Call call, Frame.Scope scope, List<Tracked> arguments, State state, Function<State, Outcome> body) {
         Input input = new Input(call, scope, arguments, state.transactions());
-        // The RowTracker keeps much of what it knows outside the states.
-        if (run.followsRows || input.operands().anyMatch(each -> each.closure().isPresent())) {
+        if (input.operands().anyMatch(each -> each.closure().isPresent())) {
             return body.apply(state);
         }
 
@@ -129,6 +146,9 @@ final class RepeatedCalls {
                         place -> run.stack.isBelow(place, input.call().id()),
                         lastPlace),
                 run.ownClaims.count(),
+                run.goal.revision(),
+                run.tracker.rows.areInUse(),
+                run.tracker.comparisons.knownTests(),
                 run.built.reachableFrom(given));
     }
 
@@ -137,7 +157,9 @@ final class RepeatedCalls {
         Set<Slots.Access> own = new HashSet<>();
         int skipped = run.skippedCallees;
         accesses = own;
-        Outcome outcome = body.apply(state.with(state.values().observedBy(recorder)));
+        Map<Object, Runnable> traces = new HashMap<>();
+        Outcome outcome = run.tracker.traces.record(
+                traces, () -> body.apply(state.with(state.values().observedBy(recorder))));
         accesses = ofCaller;
         addAccesses(own);
         return new Earlier(
@@ -146,12 +168,14 @@ final class RepeatedCalls {
                 state,
                 own,
                 run.skippedCallees - skipped,
+                traces,
                 outcome);
     }
 
     private Outcome reuse(Earlier earlier, State entry) {
         addAccesses(earlier.accesses());
         run.skippedCallees += earlier.skippedCallees();
+        run.tracker.traces.repeat(earlier.traces());
         Set<Mark> added = ClaimId.without(entry.marks(), earlier.entry().marks());
         Set<Mark> removed = ClaimId.without(earlier.entry().marks(), entry.marks());
         Function<State, State> updated = end -> new State(

@@ -43,12 +43,13 @@ public final class ClaimTypes {
     }
 
     private Count of(String type) {
-        Count known = counts.putIfAbsent(
-                type,
-                EpochFields.of(module).holdsClaim(type) || EpochTypes.of(module).isRow(type) ? Count.ONE : Count.NONE);
+        Count known = counts.get(type);
         if (known != null) {
             return known;
         }
+        counts.put(
+                type,
+                EpochFields.of(module).holdsClaim(type) || EpochTypes.of(module).isRow(type) ? Count.ONE : Count.NONE);
         // The claims that a bean keeps are not those of the code that calls it.
         List<Count> fields = module
                 .type(type)

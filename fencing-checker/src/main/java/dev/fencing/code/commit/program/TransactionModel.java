@@ -54,6 +54,7 @@ public final class TransactionModel {
     private final Buffers buffers;
     private final MethodEffects effects;
     private final JobLoads jobLoads = new JobLoads(this);
+    private final IsolatedMethods isolation = new IsolatedMethods(this);
     private final KotlinExceptions kotlin = new KotlinExceptions(this);
 
     private final Map<Member, Boolean> inTransaction = new HashMap<>();
@@ -106,6 +107,10 @@ public final class TransactionModel {
 
     public JobLoads jobLoads() {
         return jobLoads;
+    }
+
+    public IsolatedMethods isolation() {
+        return isolation;
     }
 
     public KotlinExceptions kotlin() {

@@ -61,7 +61,9 @@ public final class LoadedJobs {
 
     /** Returns the state in which the first method starts, after what its web request has loaded. */
     public State atStart(Frame frame) {
-        return addImplicit(frame, loads -> loads.byRequest(frame.member()), State.START);
+        boolean joinsLoads = run.followsRows && run.model.isolation().locksOnlyInCallees(frame.member());
+        State start = joinsLoads ? State.START.marked(new Mark.JoinsLoads()) : State.START;
+        return addImplicit(frame, loads -> loads.byRequest(frame.member()), start);
     }
 
     /** Returns the state after the advice that precedes a method. */
@@ -103,13 +105,13 @@ public final class LoadedJobs {
         if (!run.followsRows) {
             return state;
         }
-        count++;
+        run.traces.leave(this, () -> count++);
         ConnectionId context = frame.scope().context();
         Mark mark = new Mark.Loaded(state.on(context).isPresent() ? context : SHARED, how);
         if (state.marks().contains(mark) || (state.on(context).isEmpty() && !outlives(context, how))) {
             return state;
         }
-        places.put(how, at);
+        run.traces.leave(how, () -> places.put(how, at));
         return state.marked(mark);
     }
 

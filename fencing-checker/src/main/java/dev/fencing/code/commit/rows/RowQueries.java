@@ -54,6 +54,10 @@ public final class RowQueries {
         return doubt;
     }
 
+    private void setDoubt(Gap latest) {
+        run.traces.leave(this, () -> doubt = latest);
+    }
+
     /** Returns the results of a statement. It {@code isChecked} if it is a claim check that has found its row. */
     public List<State.Result> answered(Sent statement, boolean isChecked, State.Result plain) {
         if (!run.followsRows) {
@@ -123,10 +127,11 @@ public final class RowQueries {
         if (!isJob && !run.model.jobLoads().mayLoad(call.body(), call.call())) {
             return result;
         }
-        doubt = isCheck
-                ? Gap.UNKNOWN_ENTITY
-                : read.flatMap(each -> flaw(statement, each, result.state()))
-                        .orElse(GapKind.LOADED_WITHOUT_LOCK.of(call.position()));
+        setDoubt(
+                isCheck
+                        ? Gap.UNKNOWN_ENTITY
+                        : read.flatMap(each -> flaw(statement, each, result.state()))
+                                .orElse(GapKind.LOADED_WITHOUT_LOCK.of(call.position())));
         return run.loaded
                 .add(
                         call.frame(),
@@ -258,7 +263,7 @@ public final class RowQueries {
                 key,
                 stale.map(known::spoiled).orElse(known),
                 result.state());
-        doubt = Gap.UNKNOWN_ENTITY;
+        setDoubt(Gap.UNKNOWN_ENTITY);
         return (source.isManaged() ? run.loaded.locked(call, state) : state)
                 .giving(source.isManaged() || source.isCurrent() ? valueOf(row, result.value()) : result.value());
     }

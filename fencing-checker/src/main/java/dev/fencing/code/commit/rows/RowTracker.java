@@ -16,6 +16,7 @@ public final class RowTracker {
     final CheckedClaims checks;
     final RowHooks hooks;
     final boolean followsRows;
+    public final Traces traces = new Traces();
     public final Rows rows = new Rows(this);
     public final RowQueries queries = new RowQueries(this);
     public final RowTests tests = new RowTests(this);

@@ -30,7 +30,7 @@ public final class Rows {
         this.run = run;
     }
 
-    boolean areInUse() {
+    public boolean areInUse() {
         return !sources.isEmpty();
     }
 

@@ -23,6 +23,13 @@ public sealed interface Mark {
         }
     }
 
+    /**
+     * Is on all paths of a run whose locks are in the transactions of isolated callees. The loads of its other contexts
+     * then matter to no lock, so {@link Loaded} keeps no paths apart. A joined path has the loads of both, which is
+     * safe because a load can only spoil a lock.
+     */
+    record JoinsLoads() implements Mark {}
+
     /** A job's entity has changes that JPA has not sent. */
     record Unflushed(ConnectionId connection) implements OfTransaction {}
 

@@ -55,6 +55,13 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> ob
                 .map(Map.Entry::getValue);
     }
 
+    /** Returns the values of the application's fields, without the keys of locked rows. */
+    public Stream<Tracked> ofNamedFields() {
+        return of(Slot.SHARED).entrySet().stream()
+                .filter(each -> !each.getKey().name().isEmpty())
+                .map(Map.Entry::getValue);
+    }
+
     /** Returns the claims of the variables, without those of operands. */
     public Stream<ClaimId> claimsOfVariables() {
         observer.accept((slot, value) -> !value.claims().isEmpty());

@@ -250,13 +250,16 @@ public record State(
         Budget.spend(100);
         Map<ConnectionId, Transaction.Key> key = new HashMap<>();
         transactions.forEach((connection, each) -> key.put(connection, each.key()));
-        return List.of(key, marks);
+        if (!marks.contains(new Mark.JoinsLoads())) {
+            return List.of(key, marks);
+        }
+        return List.of(key, unmarked(Mark.Loaded.class::isInstance).marks);
     }
 
     State join(State other) {
         Map<ConnectionId, Transaction> all = new LinkedHashMap<>(transactions);
         other.transactions.forEach((connection, each) -> all.merge(connection, each, Transaction::join));
-        return new State(values.join(other.values), all, marks, position);
+        return new State(values.join(other.values), all, ClaimId.union(marks, other.marks), position);
     }
 
     public State with(Slots others) {
