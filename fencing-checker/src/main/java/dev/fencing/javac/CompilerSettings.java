@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -136,7 +137,7 @@ final class CompilerSettings {
             } else {
                 flat.put(
                         BootValues.key(prefix + name),
-                        value instanceof List ? "" : String.valueOf(value).strip());
+                        value instanceof List ? "" : Objects.toString(value, "").strip());
             }
         });
         open.remove(entries);

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** Parses names in options, which may be quoted with double quotes, backticks or square brackets. */
 final class QuotedNames {
 
-    private static final Pattern BARE = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$#]*");
+    private static final Pattern BARE = Pattern.compile("[\\p{L}_][\\p{L}\\p{M}\\p{N}_$#]*");
 
     private QuotedNames() {}
 

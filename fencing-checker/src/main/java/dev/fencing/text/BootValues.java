@@ -13,7 +13,6 @@ public final class BootValues {
     private static final Pattern WITH_DEFAULT = Pattern.compile("\\$\\{[^{}:]++:([^{}]*+)}");
     private static final Pattern IGNORED_IN_KEY = Pattern.compile("\\[\\d+]|[^a-z0-9.]");
 
-    private static final Set<String> TRUE = Set.of("true", "on", "yes", "1");
     private static final Set<String> FALSE = Set.of("false", "off", "no", "0");
 
     private BootValues() {}
@@ -33,11 +32,7 @@ public final class BootValues {
         return WITH_DEFAULT.matcher(value).replaceAll("$1").strip();
     }
 
-    /** A value that is only known at run time is neither true nor {@linkplain #isFalse false}. */
-    public static boolean isTrue(String value) {
-        return TRUE.contains(value.toLowerCase(Locale.ROOT));
-    }
-
+    /** A value that is only known at run time is not false. */
     public static boolean isFalse(String value) {
         return FALSE.contains(value.toLowerCase(Locale.ROOT));
     }

@@ -30,15 +30,26 @@ final class DamagedText {
         return Optional.empty();
     }
 
-    /** Reports the first NUL character, which usually comes from UTF-16 without a byte order mark. */
+    /**
+     * Whether a data file is so misread that its format cannot be told. UTF-16 without a byte order mark gives NUL
+     * characters, and an XML file that wrongly declares UTF-16 has no tag. macOS keeps binary attributes in {@code ._}
+     * files.
+     */
+    static boolean isGarbled(TextFile file) {
+        boolean lacksTags = file.extension().equals("xml")
+                && file.encoding().name().startsWith("UTF-16")
+                && file.text().indexOf('<') < 0;
+        return (lacksTags || file.text().indexOf('\0') >= 0) && !file.name().startsWith("._");
+    }
+
+    /** Reports a file that is garbled or binary, at its first NUL character if it has one. */
     static UnreadPart notText(TextFile file, UnreadPart.Kind kind) {
-        int at = file.text().indexOf('\0');
-        return Region.of(file, at, at + 1)
+        int at = Math.max(0, file.text().indexOf('\0'));
+        return Region.of(file, at, Math.min(at + 1, file.text().length()))
                 .unread(
                         kind,
                         file.text(),
-                        "This file contains a NUL character, so it is not text, or its encoding is not "
-                                + file.encoding() + ".",
+                        "This file is not text, or its encoding is not " + file.encoding() + ".",
                         "Save the file as " + file.encoding() + ", or move it out of the scanned folders.");
     }
 

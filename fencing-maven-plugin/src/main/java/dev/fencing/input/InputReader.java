@@ -256,7 +256,7 @@ public final class InputReader {
             if (isFlywayFile || (kind == FileKind.OTHER && namedAsSql)) {
                 kind = FileKind.SQL;
             }
-            if (kind == FileKind.OTHER && file.text().indexOf('\0') >= 0) {
+            if (kind == FileKind.OTHER && DamagedText.isGarbled(file)) {
                 ledger.analysedSettings(file);
                 ledger.unread(DamagedText.notText(file, UnreadPart.Kind.EXECUTED));
                 return;

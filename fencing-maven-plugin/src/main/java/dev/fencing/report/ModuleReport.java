@@ -64,8 +64,11 @@ public record ModuleReport(
                 Stream.concat(coverage.opaque().stream(), unread).toList(),
                 coverage.overrides().sentences(),
                 coverage.notes(),
+                // The text of a stored entry may have the value of a setting.
                 report.stale().stream()
-                        .map(entry -> entry.path() + ": [" + entry.rule() + "] " + entry.text())
+                        .map(entry -> (entry.path() + ": [" + entry.rule() + "] " + entry.table() + " "
+                                        + entry.owner().writer())
+                                .strip())
                         .toList());
     }
 

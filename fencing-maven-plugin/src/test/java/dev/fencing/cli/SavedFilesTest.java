@@ -90,9 +90,21 @@ final class SavedFilesTest extends InFolder {
     void anXmlFileMayDeclareItsEncoding() throws IOException {
         String mapper = FILES.getOrDefault("Mapper.xml", "");
         write("r/Mapper.xml", mapper.replace("UTF-8", "windows-1252"), ISO_8859_1);
-        write("r/Other.xml", mapper.replace("UTF-8", "Klingon"));
+        write("r/Other.xml", mapper.replace("UTF-8", "utf-16"));
+        write("r/unrelated.xml", "<?xml version='1.0' encoding='ANSI'?><a/>");
 
-        assertThat(run(1, CHECK)).contains("Mapper.xml:2:", "DELETE from bestände", "its encoding KLINGON is unknown");
+        assertThat(run(1, CHECK))
+                .contains("Mapper.xml:2:", "DELETE from bestände", "Other.xml:1:1", "its encoding is not UTF-16")
+                .doesNotContain("unrelated.xml");
+    }
+
+    @Test
+    void anAllowanceMayHaveNoBreakSpaces() throws IOException {
+        write(
+                "r/a.sql",
+                "-- fencing:allow bestände because no worker runs".replace(' ', '\u00A0') + "\nDELETE FROM bestände;");
+
+        assertThat(run(0, CHECK)).contains("1 allowed");
     }
 
     @Test
@@ -122,7 +134,7 @@ final class SavedFilesTest extends InFolder {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Ärzte", "İşlem", "ΟΔΟΣ", "Заказы", "straße"})
+    @ValueSource(strings = {"Ärzte", "İşlem", "ΟΔΟΣ", "Заказы", "ลูกค้า", "straße"})
     void aNameOutsideAsciiGetsTheSameFindings(String table) throws IOException {
         write("r/V1__create.sql", "CREATE TABLE " + table + " (writer_epoch BIGINT NOT NULL DEFAULT 0);");
         write("r/V2__allowed.sql", "-- fencing:allow " + table + " because no worker runs\nDELETE FROM " + table + ";");

@@ -95,6 +95,14 @@ final class SecretsTest extends InFolder {
                 change(
                         "<sql>DELETE FROM account</sql><modifySql><append value=\" WHERE a = '${pw}'\"/></modifySql>",
                         "a = '${pw}'"),
+                change(
+                        "<loadUpdateData tableName='account' file='a.csv' primaryKey='id'><column name='a' defaultValue='${pw}'/></loadUpdateData>",
+                        "'${pw}'"),
+                settings("r/bootstrap.yml", "{password: tulip-4711, sql: DELETE FROM account}", "bootstrap.yml:1"),
+                settings(
+                        PROPERTIES,
+                        "a=UPDATE account /* tulip */ SET a = \"tulip\", b = ${pw:tulip} WHERE c = ?",
+                        "SET a = …, b = …"),
                 liquibase("sql", "--liquibase formatted sql\n--changeset a:1\n" + ROTATE + ";", ROTATE),
                 liquibase(
                         "yaml",
@@ -172,6 +180,20 @@ final class SecretsTest extends InFolder {
                 .contains("'${plain}'", "'${wide}'")
                 .doesNotContain("lip-4711");
         assertThat(run(0, "check" + OPTIONS)).contains("4 in the baseline");
+    }
+
+    @Test
+    void aStaleEntryIsNotQuoted() throws IOException {
+        write(MIGRATION, "SELECT 1;");
+        write("fencing-baseline.json", """
+                {"version": 4, "findings": [
+                {"job": "*", "table": "account", "text": "UPDATE account SET secret = 'tulip-4711'", "rule": "MissingEpochPredicate", "path": "r/db/migration/V2__rotate.sql", "fingerprint": "b235cf78d2707e4324f1"}
+                ]}
+                """);
+
+        assertThat(run(0, "check --html a.html" + OPTIONS) + read("a.html"))
+                .contains("[MissingEpochPredicate] account")
+                .doesNotContain("tulip");
     }
 
     @Test

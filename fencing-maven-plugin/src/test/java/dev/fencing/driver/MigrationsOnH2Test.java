@@ -48,6 +48,10 @@ class MigrationsOnH2Test extends MigratedProject {
         "main/resources/application-prod.properties, " + OFF,
         "test/resources/application-test.properties, " + OFF,
         "test/resources/application.properties, spring.liquibase.enabled=false",
+        "test/resources/application.properties, spring.flyway.enabled=off",
+        "test/resources/application.properties, quarkus.flyway.enabled=false",
+        "test/resources/application.properties, 'migrate=false\nspring.flyway.enabled=${migrate}'",
+        "test/resources/unused/application.properties, " + OFF,
         "test/resources/application.properties, spring.flyway.enabled=${MIGRATE:false}",
         "test/resources/application.yml, 'a: b\n---\nspring: {config.activate.on-profile: test, flyway.enabled: false}'"
     })
@@ -63,6 +67,8 @@ class MigrationsOnH2Test extends MigratedProject {
         "test/resources/application-it.properties, " + ON,
         "main/resources/application-it.properties, " + ON,
         "main/resources/config/application.properties, " + ON,
+        "integrationTest/resources/application.properties, " + ON,
+        "main/java/Tenants.java, 'import org.flywaydb.core.Flyway; class Tenants {}'",
         "test/resources/other.yml, 'spring: {flyway: {enabled: true}}'",
         "test/java/ShopTest.java, '@SpringBootTest(properties = \"" + ON + "\") class ShopTest {}'",
         "test/java/ShopTest.java, 'import org.flywaydb.core.Flyway; class ShopTest {}'"

@@ -82,7 +82,8 @@ public record AllowanceComment(
 
     private static AllowanceComment parse(
             int start, int end, String prefix, String separator, String verb, SqlText terms) {
-        String rest = terms.text();
+        // Text that is pasted from a web page or a chat may have no-break spaces.
+        String rest = terms.text().replace('\u00A0', ' ');
         boolean file = verb.equalsIgnoreCase("allow-file");
         Matcher because = BECAUSE.matcher(rest);
         boolean hasReason = because.find();
@@ -129,7 +130,7 @@ public record AllowanceComment(
     /** Returns the offset of the comment delimiter directly before {@code at}, or -1 if there is none. */
     private static int commentStart(String text, int at) {
         int i = at;
-        while (i > 0 && (text.charAt(i - 1) == ' ' || text.charAt(i - 1) == '\t')) {
+        while (i > 0 && " \t\u00A0".indexOf(text.charAt(i - 1)) >= 0) {
             i--;
         }
         if (i >= 2 && text.charAt(i - 1) == '*') {

@@ -1,8 +1,5 @@
 package dev.fencing.rule.result;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
@@ -14,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -69,22 +65,12 @@ final class Digests {
         if (script.dialect() instanceof Reading reading) {
             hashes.addAll(reading.formerHashes().apply(extent.text().sourceOffset(extent.from())));
         }
-        withValuesInUtf8(extent).filter(hash -> !hash.equals(digest.hash())).ifPresent(hashes::add);
+        FormerEncodings.of(extent)
+                .map(text ->
+                        StatementDigest.of(text, 0, text.length(), dialect()).hash())
+                .forEach(hashes::add);
         return new StatementDigest(
                 digest.hash(), digest.complete(), digest.text(), digest.holes(), digest.whole(), List.copyOf(hashes));
-    }
-
-    /** Stored baselines may hash the values of a properties file as UTF-8, although Boot reads ISO 8859-1. */
-    private Optional<String> withValuesInUtf8(Extent extent) {
-        if (!extent.text().hasFilledPart(extent.from(), extent.to())) {
-            return Optional.empty();
-        }
-        SqlText text = extent.text()
-                .slice(extent.from(), extent.to())
-                .mapFilledParts((value, placeholder) -> ISO_8859_1.newEncoder().canEncode(value)
-                        ? new String(value.getBytes(ISO_8859_1), UTF_8)
-                        : value);
-        return Optional.of(StatementDigest.of(text, 0, text.length(), dialect()).hash());
     }
 
     private Map<Integer, Set<Extent>> formerExtents() {

@@ -22,6 +22,9 @@ final class ConfigImports {
     /** Matches a source that is no file, such as {@code configserver:} or {@code vault:}. A drive has one letter. */
     private static final Pattern OTHER_SOURCE = Pattern.compile("(?!classpath|file)[\\w-]{2,}+:");
 
+    /** A variable that is a whole folder, such as <code>${user.home}</code>, leads out of the project. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^{}]*+}(?!/)");
+
     private static final Pattern IN_FOLDER = Pattern.compile("application\\.(?:properties|ya?ml)");
     private static final Set<String> FORMATS = Set.of("properties", "yml", "yaml", "toml");
 
@@ -66,7 +69,11 @@ final class ConfigImports {
             return List.of();
         }
         List<Path> found = files(name, setting, isOfBoot);
-        if (found.isEmpty()) {
+        if (VARIABLE.matcher(name).find()
+                && !files(VARIABLE.matcher(name).replaceAll("*"), setting, false)
+                        .isEmpty()) {
+            warn(setting, name, "its placeholder is unknown");
+        } else if (found.isEmpty()) {
             recordMissing(setting, name);
             // An optional file usually holds credentials, and is kept out of version control.
             if (!item.startsWith("optional:") && !name.isEmpty()) {

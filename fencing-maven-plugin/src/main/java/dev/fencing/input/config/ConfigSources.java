@@ -39,6 +39,10 @@ public final class ConfigSources {
     /** Micronaut also takes settings from these formats, and Boot from XML. */
     private static final Pattern OTHER_FORMAT = Pattern.compile("application(?:-.+)?\\.(?:json|groovy|conf|xml)");
 
+    /** Also matches the settings that are not read, such as those of Spring Cloud's bootstrap. */
+    private static final Pattern ANY_SETTINGS =
+            Pattern.compile("(?:application|bootstrap)(?:-.+)?\\.(?:properties|ya?ml|json|conf|xml)");
+
     /** Quarkus puts the profiles before a key: {@code %dev,prod.quarkus.flyway.locations}. */
     private static final Pattern KEY_OF_PROFILES = Pattern.compile("%([^.]++)\\.(.+)");
 
@@ -101,6 +105,9 @@ public final class ConfigSources {
                         NAME.matcher(name(file)).replaceFirst("$1"),
                         Optional.empty()));
         sources.addPom();
+        discovered.stream()
+                .filter(file -> ANY_SETTINGS.matcher(name(file)).matches())
+                .forEach(ledger::mayHoldSecrets);
         discovered.stream()
                 .filter(sources::hasOtherFormat)
                 .sorted()
@@ -217,9 +224,19 @@ public final class ConfigSources {
         }
         for (String key : IMPORTS) {
             Optional.ofNullable(settings.get(key)).stream()
-                    .flatMap(setting -> imports.ofApplication(key, setting).stream())
+                    .flatMap(setting -> imports.ofApplication(key, withReferences(setting, document)).stream())
                     .forEach(file -> addWithVariants(file, profile, document));
         }
+    }
+
+    /** Boot resolves the placeholders of an import with the settings that it has read so far. */
+    private static Setting withReferences(Setting imported, Profiles.Document document) {
+        return imported.withValue(SqlText.of(imported.value())
+                .replace(
+                        Profiles.REFERENCE,
+                        reference -> Optional.ofNullable(document.settings().get(reference.group(1)))
+                                .map(Setting::value))
+                .text());
     }
 
     private void addWithVariants(ConfigLocation file, String profile, Profiles.Document importer) {

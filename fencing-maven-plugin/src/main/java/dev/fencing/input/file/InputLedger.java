@@ -127,6 +127,11 @@ public final class InputLedger {
         settings.add(file.path());
     }
 
+    /** Records a file of settings that only its application reads. */
+    public void mayHoldSecrets(Path file) {
+        settings.add(path(file));
+    }
+
     public Set<String> settingsFiles() {
         return Collections.unmodifiableSet(settings);
     }

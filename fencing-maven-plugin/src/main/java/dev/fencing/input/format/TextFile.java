@@ -88,7 +88,8 @@ public record TextFile(Path file, String path, String text, OptionalInt malforme
                 .get()) {
             return Charset.forName(in.getEncoding());
         } catch (UnsupportedEncodingException unknown) {
-            throw new IOException("its encoding " + unknown.getMessage() + " is unknown", unknown);
+            // Such a file may have nothing to do with the database. If it does, its undecodable bytes are reported.
+            return configured;
         }
     }
 

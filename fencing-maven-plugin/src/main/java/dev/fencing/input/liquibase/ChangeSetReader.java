@@ -209,7 +209,7 @@ final class ChangeSetReader {
                     .orElse(List.of());
         }
         Optional<List<SqlText>> statements = LoadData.isLoadData(change)
-                ? Optional.of(List.of(LoadData.sql(change, load(set, change, "file"), unread::add)))
+                ? Optional.of(List.of(LoadData.keepingPlaceholders(change, load(set, change, "file"), unread::add)))
                 : LiquibaseSql.keepingPlaceholders(change, set.quoting());
         if (statements.isEmpty()) {
             if (javaSource(change).isEmpty()) {

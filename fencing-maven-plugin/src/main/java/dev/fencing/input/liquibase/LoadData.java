@@ -35,7 +35,13 @@ final class LoadData {
         return change.name().equals("loadData") || change.name().equals("loadUpdateData");
     }
 
-    static SqlText sql(DocumentNode change, Optional<TextFile> csv, Consumer<UnreadPart> unread) {
+    /** Returns the SQL of a change. Reports show it with the change's placeholders. */
+    static SqlText keepingPlaceholders(DocumentNode change, Optional<TextFile> csv, Consumer<UnreadPart> unread) {
+        SqlText written = sql(change.map(SqlText::withPlaceholders), csv, reportedBelow -> {});
+        return sql(change, csv, unread).writtenAs(written.text());
+    }
+
+    private static SqlText sql(DocumentNode change, Optional<TextFile> csv, Consumer<UnreadPart> unread) {
         Map<String, String> values = new LinkedHashMap<>();
         if (csv.isPresent()) {
             try {

@@ -88,7 +88,7 @@ public record NameSettings(
                         : Optional.of(texts(values, DYNAMIC + "primary").toList()),
                 SpringXml.pools(ledger),
                 prefixes(values),
-                texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch(BootValues::isTrue),
+                texts(values, ".*hibernate\\.globallyquotedidentifiers").anyMatch("true"::equalsIgnoreCase),
                 only(texts(values, ".*hibernate\\.defaultschema")),
                 only(texts(values, TOOL.formatted("flyway") + "defaultschema"))
                         .or(() -> only(texts(values, TOOL.formatted("flyway") + "schemas")

@@ -3,16 +3,20 @@ package dev.fencing.migration.run;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.input.config.ConfigSources;
 import dev.fencing.input.config.Setting;
-import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.Region;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.sql.SqlFiles;
 import dev.fencing.text.BootValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -20,6 +24,9 @@ import java.util.regex.Pattern;
  * H2, because the migrations are written for the production database.
  */
 final class MigrationsOnH2 {
+
+    private static final Pattern DEFAULT_SETTINGS =
+            Pattern.compile("(?:config/)?application(?:-[^/]+)?\\.(?:properties|ya?ml)");
 
     private final String tool;
     private final CheckConfig module;
@@ -35,20 +42,23 @@ final class MigrationsOnH2 {
      * starts an embedded H2, and some tests replace it.
      */
     boolean areSwitchedOff(boolean isH2OnlyInTests) {
-        Map<Path, Path> resources = new HashMap<>();
-        module.project().resources().forEach(directory -> addFiles(directory.path(), resources));
-        if (!isH2OnlyInTests && !isAlwaysOff(resources)) {
+        Map<Path, Path> settings = new HashMap<>();
+        module.project().resources().forEach(directory -> addSettings(directory.path(), settings));
+        if (!isH2OnlyInTests && !isAlwaysOff(settings)) {
             return false;
         }
+        Set<Path> read = new HashSet<>(settings.values());
         // A test resource hides the application's resource of the same name.
-        Path tests = module.project().folder().resolve("src/test");
-        addFiles(tests.resolve("resources"), resources);
-        return isAlwaysOff(resources) && files(tests).stream().noneMatch(this::maySwitchOn);
+        Path sources = module.project().folder().resolve("src");
+        addSettings(sources.resolve("test/resources"), settings);
+        read.addAll(settings.values());
+        return isAlwaysOff(settings)
+                && files(sources).stream().filter(file -> !read.contains(file)).noneMatch(this::maySwitchOn);
     }
 
     /** Whether the common settings switch it off, and those of each profile leave it so. */
-    private boolean isAlwaysOff(Map<Path, Path> resources) {
-        ConfigSources.Result config = ConfigSources.read(resources.values(), module.newLedger());
+    private boolean isAlwaysOff(Map<Path, Path> settings) {
+        ConfigSources.Result config = ConfigSources.read(settings.values(), module.newLedger());
         return config.unreadable().isEmpty()
                 && config.warnings().isEmpty()
                 && config.documents().stream().anyMatch(each -> isCommon(each) && switchesOff(each))
@@ -66,29 +76,39 @@ final class MigrationsOnH2 {
         if (excluded != null && excluded.value().toLowerCase(Locale.ROOT).contains("." + tool + "autoconfiguration")) {
             return true;
         }
-        return Settings.of(tool, List.of(settings)).stream()
-                .allMatch(each -> each.option("enabled")
-                        .filter(enabled -> BootValues.isFalse(enabled.value().strip()))
-                        .isPresent());
+        Setting enabled = settings.get("spring." + tool + ".enabled");
+        if (enabled == null) {
+            return false;
+        }
+        // Up to Boot 3.4, only "false" counts, into which YAML turns "no" and "off". A reference may be overridden.
+        Region origin = enabled.origin();
+        String literal = origin.file().extension().startsWith("y") ? "false|no|off" : "false";
+        return Pattern.compile("(?i)(?:" + literal + ")\\b")
+                .matcher(origin.file().text())
+                .region(origin.start(), origin.end())
+                .lookingAt();
     }
 
-    /**
-     * A test can override the setting in an annotation or a file of its own, or run the tool itself. So any mention of
-     * the tool counts, except in the application's settings, which have been read.
-     */
+    /** Code can run the tool itself, and a test can override the setting in an annotation or a file of its own. */
     private boolean maySwitchOn(Path file) {
-        if (String.valueOf(file.getFileName()).matches("application(?:-.+)?\\.(?:properties|ya?ml)|.+\\.sql")) {
+        // Migrations mention their tool in comments and placeholders.
+        if (SqlFiles.hasSqlExtension(String.valueOf(file.getFileName()))) {
             return false;
         }
         Pattern mention = Pattern.compile("(?i)" + tool + "(?!\\.enabled\\s*+=\\s*+false)");
         return module.newLedger()
                 .load(file)
-                .map(each -> mention.matcher(each.text()).find())
+                .map(each -> !each.text().contains("databaseChangeLog")
+                        && mention.matcher(each.text()).find())
                 .orElse(true);
     }
 
-    private void addFiles(Path folder, Map<Path, Path> files) {
-        files(folder).forEach(file -> files.put(folder.relativize(file), file));
+    /** Adds the files that Boot loads without being told to. */
+    private void addSettings(Path resources, Map<Path, Path> settings) {
+        files(resources).stream()
+                .filter(file ->
+                        DEFAULT_SETTINGS.matcher(ReportPath.of(resources, file)).matches())
+                .forEach(file -> settings.put(resources.relativize(file), file));
     }
 
     private List<Path> files(Path folder) {
