@@ -483,7 +483,9 @@
                                         <include>**/Dump.java</include>
                                         <include>**/MavenCheck.java</include>
                                         <include>**/Modules.java</include>
+                                        <include>**/SourceCheck.java</include>
                                         <include>**/TemporaryProject.java</include>
+                                        <include>**/TestConfig.java</include>
                                     </includes>
                                 </resource>
                                 <resource>

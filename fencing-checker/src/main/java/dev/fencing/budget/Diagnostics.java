@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 
-/** The system properties with which the corpus observes the analysis in both front ends. They are not released API. */
+/** The system properties with which the corpus observes the analysis in both front ends. */
 public final class Diagnostics {
     /**
      * Names a file that receives one line for each evaluated member, and for each proof about a claim table: its

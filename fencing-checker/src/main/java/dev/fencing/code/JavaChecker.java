@@ -1,5 +1,7 @@
 package dev.fencing.code;
 
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.FenceChoice;
 import dev.fencing.budget.Diagnostics;
 import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.checks.CrossFileChecker;
@@ -49,8 +51,6 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.Protocols;
@@ -68,8 +68,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks Java source files in the context of their module.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public final class JavaChecker {
 
@@ -97,36 +95,13 @@ public final class JavaChecker {
      * @param suppressions whether the checker applies {@code @SuppressWarnings} instead of leaving it to the caller
      */
     public JavaChecker(Module module, Declarations declarations, LocalDate today, boolean suppressions) {
-        this(module, declarations, new FenceChecker(declarations, today), today, suppressions, Set.of());
-    }
-
-    /**
-     * Creates a checker that also knows the project's other files.
-     *
-     * @param checker checks the SQL that is found; it may know a schema
-     * @param answering the qualified names of the mapper methods whose update count must be tested
-     */
-    public JavaChecker(
-            Module sources,
-            Declarations declarations,
-            FenceChecker checker,
-            LocalDate today,
-            boolean suppressions,
-            Set<String> answering) {
-        this(
-                sources,
-                declarations,
-                checker,
-                new Surroundings(answering, Map.of(), Map.of(), Set.of(), List.of(), Set.of()),
-                today,
-                suppressions,
-                false);
+        this(module, declarations, new SqlChecker(declarations, today), Surroundings.NONE, today, suppressions, false);
     }
 
     private JavaChecker(
             Module sources,
             Declarations declarations,
-            FenceChecker checker,
+            SqlChecker checker,
             Surroundings surroundings,
             LocalDate today,
             boolean suppressions,
@@ -136,11 +111,10 @@ public final class JavaChecker {
         EpochTypes.of(module).declare(declarations);
         EpochTypes.of(module).declareMappers(surroundings.mapperSql().keySet());
         Map<String, List<SqlSource>> mapperSql = surroundings.mapperSql();
-        Optional<Protocols> shared = InternalAccess.engine(checker).protocols();
+        Optional<Protocols> shared = checker.protocols();
         Protocols protocols = shared.orElseGet(() -> new Protocols(declarations, !seesBuild));
         this.mustCollect = shared.isEmpty() && !declarations.claims().isEmpty();
-        SqlChecker sql = InternalAccess.engine(checker)
-                .addingTo(protocols)
+        SqlChecker sql = checker.addingTo(protocols)
                 .withCounters(SharedCounters.in(module, declarations));
         EntityQueries queries = EntityQueries.of(Entities.of(module), declarations, sql.indirect(), sql, today);
         DeclaredSql declaredSql = new DeclaredSql(module, mapperSql, surroundings.unreliable());
@@ -206,7 +180,7 @@ public final class JavaChecker {
     static JavaChecker inProject(
             Module sources,
             Declarations declarations,
-            FenceChecker checker,
+            SqlChecker checker,
             Surroundings surroundings,
             LocalDate today) {
         return new JavaChecker(sources, declarations, checker, surroundings, today, true, true);
@@ -233,13 +207,20 @@ public final class JavaChecker {
         return withAssumptions(file, this::checkWhole);
     }
 
-    Focus focusOn(List<Member> members) {
+    /** Skips the files outside a focus. Call it before any file is checked. */
+    public void limitTo(Focus focus) {
+        files.limitTo(focus);
+    }
+
+    /** Returns the focus for a further check of some members. Call it after all files have been checked. */
+    public Focus focusOn(List<Member> members) {
         return writes.storedIfKnown()
                 .map(stored -> files.focusOn(members, stored))
                 .orElse(Focus.NONE);
     }
 
-    OtherModules otherModules() {
+    /** Returns what a checker of one module must leave to the check of the whole build. */
+    public OtherModules otherModules() {
         return new OtherModules(program.proofs().model(), program.declarations());
     }
 
@@ -264,11 +245,10 @@ public final class JavaChecker {
         return advice;
     }
 
-    FenceAdvice fenceAdvice() {
-        return new FenceAdvice(
-                program.orm().graph(),
-                program.declarations(),
-                new DeclaredSql(program.module(), program.mapperSql())::of);
+    /** Offers a fenced transaction for the tables of some findings, where that fence suits their jobs. */
+    public void offerFences(FenceChoice choice, List<Finding> findings) {
+        DeclaredSql sql = new DeclaredSql(program.module(), program.mapperSql());
+        new FenceAdvice(program.orm().graph(), program.declarations(), sql::of).addTo(choice, findings);
     }
 
     StoredStatements stored() {

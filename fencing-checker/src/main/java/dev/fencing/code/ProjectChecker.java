@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.code.checks.Focus;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.survey.JobSurvey;
@@ -7,7 +8,6 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
 import dev.fencing.table.Declarations;
@@ -17,20 +17,20 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link JavaChecker} that knows the other inputs of its project, and lists entry points. This type is internal. */
+/** A {@link JavaChecker} that knows the other inputs of its project, and lists entry points. */
 public final class ProjectChecker {
 
     private final JavaChecker checker;
     private @Nullable JobSurvey survey;
 
     public ProjectChecker(
-            Module sources, Declarations declarations, FenceChecker sql, Surroundings surroundings, LocalDate today) {
+            Module sources, Declarations declarations, SqlChecker sql, Surroundings surroundings, LocalDate today) {
         this.checker = JavaChecker.inProject(sources, declarations, sql, surroundings, today);
     }
 
     /** Sets up the analyses of a module, which a later checker with the same protocols takes over. */
     public static void followLocks(
-            Module sources, Declarations declarations, FenceChecker sql, Surroundings surroundings, LocalDate today) {
+            Module sources, Declarations declarations, SqlChecker sql, Surroundings surroundings, LocalDate today) {
         JavaChecker.inProject(sources, declarations, sql, surroundings, today);
     }
 
@@ -41,7 +41,7 @@ public final class ProjectChecker {
 
     /** Skips the files outside a focus. Call it before any file is checked. */
     public void limitTo(Focus focus) {
-        checker.files().limitTo(focus);
+        checker.limitTo(focus);
     }
 
     /** Returns the focus for a further check of some members. Call it after all files have been checked. */
@@ -78,7 +78,7 @@ public final class ProjectChecker {
 
     /** Offers a fenced transaction for the tables of some findings, where that fence suits their jobs. */
     public void offerFences(FenceChoice choice, List<Finding> findings) {
-        checker.fenceAdvice().addTo(choice, findings);
+        checker.offerFences(choice, findings);
     }
 
     /** Returns the entry points in the files that have been checked. */

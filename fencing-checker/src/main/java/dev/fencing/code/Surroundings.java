@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the other inputs of a project say about its Java sources. This type is internal.
+ * What the other inputs of a project say about its Java sources.
  *
  * @param answering the qualified names of the mapper methods whose update count must be tested
  * @param statements the tables that each statement of a mapper file leaves to its callers to fence, by the qualified
@@ -26,6 +26,8 @@ public record Surroundings(
         Set<String> otherFiles,
         List<NamedWrite> named,
         Set<String> unreliable) {
+
+    public static final Surroundings NONE = new Surroundings(Set.of(), Map.of(), Map.of(), Set.of(), List.of(), Set.of());
 
     public Surroundings {
         answering = Set.copyOf(answering);

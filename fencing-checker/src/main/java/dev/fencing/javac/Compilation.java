@@ -1,5 +1,7 @@
 package dev.fencing.javac;
 
+import dev.fencing.code.resolve.ModuleGraph;
+import dev.fencing.code.resolve.ClasspathLookup;
 import com.google.errorprone.ErrorProneFlags;
 import com.google.errorprone.VisitorState;
 import com.sun.source.tree.CompilationUnitTree;
@@ -20,10 +22,8 @@ import com.sun.tools.javac.util.Context;
 import com.sun.tools.javac.util.JCDiagnostic;
 import com.sun.tools.javac.util.Log;
 import dev.fencing.baseline.BaselineException;
-import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
-import dev.fencing.code.Outside;
 import dev.fencing.code.checks.assumed.Trial;
 import dev.fencing.code.classpath.ClassPath;
 import dev.fencing.code.commit.program.OtherModules;
@@ -199,7 +199,7 @@ final class Compilation implements TaskListener {
                     CheckResult result = known.check(file);
                     // Code that javac does not see may already use the predicate.
                     if (others.isEmpty() && skipped.isEmpty()) {
-                        ConfiguredModule.offerFences(known, fences, result.findings());
+                        known.offerFences(fences, result.findings());
                     }
                     List<Finding> found = others.map(each -> left.remaining(result, file, each))
                             .orElseGet(result::findings);
@@ -234,7 +234,7 @@ final class Compilation implements TaskListener {
         SearchPaths paths = new SearchPaths(context.get(JavaFileManager.class));
         IndexedDependencies dependencies = IndexedDependencies.read(paths.dependencies());
         RetainedClasses retained = new RetainedClasses(context, sorted);
-        Outside outside = new ClassPath(
+        ClasspathLookup outside = new ClassPath(
                 JavacElements.instance(context),
                 Optional.<ModuleElement>ofNullable(Modules.instance(context).getDefaultModule())
                         .filter(ModuleElement::isUnnamed),
@@ -252,11 +252,11 @@ final class Compilation implements TaskListener {
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
         SqlParser parser = CompilerOptions.sqlParser(flags, paths.dependencies())
                 .orElseGet(() -> new SqlParser(unknownDialect::read));
-        Module module = ConfiguredModule.of(withEnums, outside, List.of(), parser);
-        ProgramIndex program = ConfiguredModule.index(module);
+        Module module = Module.of(withEnums, outside, List.of(), parser, ModuleGraph.ONE_MODULE);
+        ProgramIndex program = module.index();
         MappedTables.configure(program, naming.prefixes(), table -> false);
         if (settings.disablesOpenInView()) {
-            ConfiguredModule.disableOpenInView(program, file -> true);
+            module.disableOpenInView( file -> true);
         }
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
@@ -290,15 +290,15 @@ final class Compilation implements TaskListener {
         }
         if (baseline.isOfLargerBuild()
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
-            others = Optional.of(ConfiguredModule.otherModules(made));
+            others = Optional.of(made.otherModules());
         }
         // The plugin also reads the settings of the other modules.
         Optional<String> primary = others.isEmpty() ? settings.primaryPool() : Optional.empty();
-        primary.ifPresent(name -> ConfiguredModule.configureDynamicPools(program, List.of(name)));
+        primary.ifPresent(name -> module.configureDynamicPools( List.of(name)));
         hasUnreadPools =
                 primary.isEmpty() && outside.exists(DataSources.DYNAMIC_ANNOTATION) && settings.mayHaveDynamicPools();
         if (retained.hasSkippedSources()) {
-            skipped = Optional.of(ConfiguredModule.otherModules(made).skipping(retained));
+            skipped = Optional.of(made.otherModules().skipping(retained));
         }
         return made;
     }
@@ -315,7 +315,7 @@ final class Compilation implements TaskListener {
                 && attributed.values().stream()
                         .filter(file -> file.path().equals(finding.path()))
                         .anyMatch(file ->
-                                ConfiguredModule.otherModules(checker.get()).reliesOnUnseenCode(finding, file));
+                                checker.get().otherModules().reliesOnUnseenCode(finding, file));
     }
 
     /** Returns the findings that are neither left to the plugin nor in the baseline. */

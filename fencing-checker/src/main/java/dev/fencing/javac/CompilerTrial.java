@@ -1,6 +1,5 @@
 package dev.fencing.javac;
 
-import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.checks.assumed.Trial;
@@ -58,8 +57,8 @@ final class CompilerTrial {
     }
 
     private Function<Finding, Explained> run() {
-        Module module = ConfiguredModule.assumingAll(checked);
-        ProgramIndex index = ConfiguredModule.index(module);
+        Module module = checked.assumingAll();
+        ProgramIndex index = module.index();
 
         JavaChecker assuming = new JavaChecker(module, tables, LocalDate.now(ZoneId.systemDefault()), false);
         ToIntBiFunction<String, Integer> lines = (path, offset) -> index.files().stream()
@@ -68,9 +67,9 @@ final class CompilerTrial {
                         (int) file.text().substring(0, offset + 1).lines().count())
                 .sum();
         List<Finding> all = findings(checker, index);
-        Optional<List<Member>> atFault = Trial.membersAtFault(ConfiguredModule.index(checked), all);
+        Optional<List<Member>> atFault = Trial.membersAtFault(checked.index(), all);
         Supplier<List<Finding>> check = () -> {
-            atFault.ifPresent(members -> ConfiguredModule.limit(assuming, checker, members));
+            atFault.ifPresent(members -> assuming.limitTo(checker.focusOn(members)));
             return findings(assuming, index);
         };
         Optional<Trial> compared = Trial.run(index, all, check, lines);

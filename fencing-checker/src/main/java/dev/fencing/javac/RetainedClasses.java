@@ -1,5 +1,6 @@
 package dev.fencing.javac;
 
+import dev.fencing.code.resolve.ClasspathLookup;
 import com.sun.tools.javac.code.Symbol;
 import com.sun.tools.javac.code.Symbol.ClassSymbol;
 import com.sun.tools.javac.code.Type;
@@ -7,9 +8,7 @@ import com.sun.tools.javac.code.Types;
 import com.sun.tools.javac.model.JavacElements;
 import com.sun.tools.javac.util.Context;
 import dev.fencing.budget.Worklist;
-import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.Module;
-import dev.fencing.code.Outside;
 import dev.fencing.code.classpath.ClassSignatures;
 import dev.fencing.code.commit.program.SkippedSources;
 import dev.fencing.code.declarations.TableDeclarations;
@@ -73,13 +72,13 @@ final class RetainedClasses implements SkippedSources.Classes {
     }
 
     /** The tables that their annotations declare, and those of their superclasses. */
-    Declarations declarations(Outside outside) {
+    Declarations declarations(ClasspathLookup outside) {
         List<SourceFile> signatures = matching(file -> file.usesAnnotation("FencedTable")
                         || file.usesAnnotation("ClaimTable")
                         || file.usesAnnotation("Entity"))
                 .flatMap(file -> signature(file).stream())
                 .toList();
-        return TableDeclarations.in(ConfiguredModule.index(Module.of(signatures, outside)));
+        return TableDeclarations.in(Module.of(signatures, outside).index());
     }
 
     List<String> entities() {

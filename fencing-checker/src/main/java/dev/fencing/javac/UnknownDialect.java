@@ -1,7 +1,7 @@
 package dev.fencing.javac;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.code.mapping.Entities;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.parse.DialectChooser;
@@ -123,8 +123,8 @@ final class UnknownDialect {
         long unparsable =
                 sql.writes().stream().filter(Write.Unreadable.class::isInstance).count();
         // A mapper statement without its method is judged by its SQL alone.
-        long errors = new FenceChecker(tables)
-                .mapper(source, Optional.empty(), Notation.SQL).findings().stream()
+        long errors = new SqlChecker(tables)
+                .mapper(source.path(), ParsedSql.ofString(source), Optional.empty(), Notation.SQL).findings().stream()
                         .filter(each -> each.rule().rejectsStatement())
                         .count();
         Fit fit = Statements.read(text, reading).fit();

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * The evidence for a finding about who runs a write: the calls from each entry point to the finding, and from there to
- * each write. This type is internal.
+ * each write.
  *
  * @param entries the paths to the finding, the most telling first
  * @param writes the paths from the finding, the shortest first

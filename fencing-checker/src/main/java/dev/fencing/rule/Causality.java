@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * Links a finding to those that follow from it, or from which it follows. It only decides how findings are shown, and
- * never whether a build fails. This type is internal.
+ * never whether a build fails.
  *
  * <p>A worker that compares no epoch has no claim check. So its writes are unproved too, and so is a cancel that relies
  * on that check. All three findings go once the comparison is added.

@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Describes the Java code at a finding or a write, so that a baseline recognises it after a refactoring. This type is
- * internal.
+ * Describes the Java code at a finding or a write, so that a baseline recognises it after a refactoring.
  *
  * @param member the method or field that contains it, such as {@code Stock.reserve}
  * @param hash identifies what the code does, without the names of its variables and classes

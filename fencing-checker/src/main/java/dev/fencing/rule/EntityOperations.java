@@ -1,6 +1,6 @@
 package dev.fencing.rule;
 
-/** The values of {@link CodeSummary#operation}. Baselines store their hashes. This type is internal. */
+/** The values of {@link CodeSummary#operation}. Baselines store their hashes. */
 public final class EntityOperations {
 
     /** A change of an attribute, which dirty checking writes. */

@@ -1,7 +1,7 @@
 package dev.fencing.rule;
 
 /**
- * A method in which a path to the write of a table begins, as listed in the report. This type is internal.
+ * A method in which a path to the write of a table begins, as listed in the report.
  *
  * @param table the table as declared
  * @param name the method, such as {@code Repricing.run}

@@ -2,7 +2,7 @@ package dev.fencing.rule;
 
 /**
  * What a check has found, where a later verdict needs to know more than the rule. Unlike a {@link FixKind}, it stays
- * the same when the fix is reworded. For internal use.
+ * the same when the fix is reworded.
  */
 public enum FaultKind {
     OTHER,

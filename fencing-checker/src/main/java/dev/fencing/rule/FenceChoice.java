@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Replaces the fixes of a table's findings where one change to its declaration is better: {@code Fence.TRANSACTION}, or
- * {@code requestsMayWrite}. It is applied after the baseline, so that the user sees all steps. This type is internal.
+ * {@code requestsMayWrite}. It is applied after the baseline, so that the user sees all steps.
  */
 public final class FenceChoice {
 

@@ -22,16 +22,16 @@ import java.util.stream.Stream;
  *     appear verbatim in the file
  * @param statement a hash of the SQL, by which a baseline recognises the finding; {@link #equals} ignores it
  * @param paths the entry points and writes of a finding about who runs a write; {@link #equals} ignores them
- * @param indirection the foreign keys and triggers that it concerns, for internal use; {@link #equals} ignores them
- * @param fixKind what the remedy asks for, for internal use; {@link #equals} ignores it
- * @param code the Java code that it is about, for internal use; {@link #equals} ignores it
- * @param order the order of statements that shows it, for internal use; {@link #equals} ignores it
- * @param related another place that its message names, for internal use; {@link #equals} ignores it
- * @param causality how it follows from other findings, for internal use; {@link #equals} ignores it
- * @param variantKey equal for the variants of a dynamic statement that have the same fault, for internal use;
+ * @param indirection the foreign keys and triggers that it concerns; {@link #equals} ignores them
+ * @param fixKind what the remedy asks for; {@link #equals} ignores it
+ * @param code the Java code that it is about; {@link #equals} ignores it
+ * @param order the order of statements that shows it; {@link #equals} ignores it
+ * @param related another place that its message names; {@link #equals} ignores it
+ * @param causality how it follows from other findings; {@link #equals} ignores it
+ * @param variantKey equal for the variants of a dynamic statement that have the same fault;
  *     {@link #equals} ignores it
- * @param fix the parts of the remedy, for internal use; {@link #equals} ignores it
- * @param faultKind what the check has found, for internal use; {@link #equals} ignores it
+ * @param fix the parts of the remedy; {@link #equals} ignores it
+ * @param faultKind what the check has found; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -309,7 +309,7 @@ public record Finding(
         this(rule, path, start, end, table, message, remedy, List.of());
     }
 
-    /** Returns the severity that it has unless its rule is given another. For internal use. */
+    /** Returns the severity that it has unless its rule is given another. */
     public Severity defaultSeverity() {
         return rule.hasWarnings() && faultKind != FaultKind.SEVERE ? Severity.WARNING : rule.defaultSeverity();
     }
@@ -378,22 +378,22 @@ public record Finding(
         return saying(newMessage, Fix.of(advice));
     }
 
-    /** The same for a fix with several parts, or with none. For internal use. */
+    /** The same for a fix with several parts, or with none. */
     public Finding saying(String newMessage, Fix other) {
         return with(copy -> copy.message = newMessage).withFix(FixKind.OTHER, other);
     }
 
-    /** Returns a copy with another fix, and no edits. For internal use. */
+    /** Returns a copy with another fix, and no edits. */
     public Finding withFix(FixKind kind, Fix other) {
         return advising(other).withoutEdits().fixedBy(kind);
     }
 
-    /** Returns a copy whose fix has another text, and the same edits and kind. For internal use. */
+    /** Returns a copy whose fix has another text, and the same edits and kind. */
     public Finding advising(String advice) {
         return advising(Fix.of(advice));
     }
 
-    /** The same for a fix with several parts, or with a subject. For internal use. */
+    /** The same for a fix with several parts, or with a subject. */
     public Finding advising(Fix other) {
         return with(copy -> {
             copy.fix = other;
@@ -401,47 +401,47 @@ public record Finding(
         });
     }
 
-    /** Returns a copy whose fix is of this kind. For internal use. */
+    /** Returns a copy whose fix is of this kind. */
     public Finding fixedBy(FixKind kind) {
         return with(copy -> copy.fixKind = kind);
     }
 
-    /** Returns a copy whose fault is of this kind. For internal use. */
+    /** Returns a copy whose fault is of this kind. */
     public Finding ofKind(FaultKind kind) {
         return with(copy -> copy.faultKind = kind);
     }
 
-    /** Returns a copy that concerns these foreign keys and triggers. For internal use. */
+    /** Returns a copy that concerns these foreign keys and triggers. */
     public Finding through(Optional<Indirection> other) {
         return with(copy -> copy.indirection = other);
     }
 
-    /** Returns a copy with the order of statements that shows it. For internal use. */
+    /** Returns a copy with the order of statements that shows it. */
     public Finding shownBy(Optional<Interleaving> other) {
         return with(copy -> copy.order = other);
     }
 
-    /** Returns a copy with another place that its message names. For internal use. */
+    /** Returns a copy with another place that its message names. */
     public Finding relatedTo(Optional<Interleaving.Step> other) {
         return with(copy -> copy.related = other);
     }
 
-    /** Returns a copy with its links to other findings. For internal use. */
+    /** Returns a copy with its links to other findings. */
     public Finding depending(Causality links) {
         return with(copy -> copy.causality = links);
     }
 
-    /** Returns a copy for the variants with this key. For internal use. */
+    /** Returns a copy for the variants with this key. */
     public Finding ofVariants(String key) {
         return with(copy -> copy.variantKey = key);
     }
 
-    /** Returns a copy with a summary of its code. For internal use. */
+    /** Returns a copy with a summary of its code. */
     public Finding in(CodeSummary summary) {
         return with(copy -> copy.code = Optional.of(summary));
     }
 
-    /** Returns a copy with one more sentence in its message. For internal use. */
+    /** Returns a copy with one more sentence in its message. */
     public Finding adding(String sentence) {
         return with(copy -> copy.message = message + " " + sentence);
     }
@@ -456,7 +456,7 @@ public record Finding(
         return with(copy -> copy.statement = Optional.of(other));
     }
 
-    /** Returns a copy that a baseline recognises by its code alone. For internal use. */
+    /** Returns a copy that a baseline recognises by its code alone. */
     public Finding withoutStatement() {
         return with(copy -> copy.statement = Optional.empty());
     }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * The fix of a finding as a value, from which {@link Finding#remedy} is made. The SQL engine does not know who runs a
- * statement, so it offers a part for each kind of caller. The Java analysis chooses among them. This type is internal.
+ * statement, so it offers a part for each kind of caller. The Java analysis chooses among them.
  *
  * @param subject the declarations that would mend the finding, and perhaps others: the places that lack a mark, or the
  *     statuses that would have to be held
@@ -22,8 +22,6 @@ public record Fix(List<Part> parts, List<String> subject, Set<SetUpStep> setUp) 
     /** The code for which a part is meant. */
     public enum Caller {
         ANY(""),
-        /** No longer produced. */
-        NO_JOB("If this is no job, use "),
         OPERATOR("-- Or, if no worker runs it, annotate its method with "),
         REAPER("-- Or, in a reaper, only add: "),
         /** A job that writes a row more than once. */

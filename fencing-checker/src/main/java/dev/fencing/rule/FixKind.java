@@ -1,15 +1,11 @@
 package dev.fencing.rule;
 
-/** What a fix asks for, so that no code has to search its text. No verdict may read it. For internal use. */
+/** What a fix asks for, so that no code has to search its text. No verdict may read it. */
 public enum FixKind {
     /** The code must get the epoch of a claim. */
     TAKE_EPOCH,
-    /** No longer produced; see {@link FaultKind#INCOMPLETE_STATEMENT}. */
-    COMPLETE_STATEMENT,
     /** A migration or script has no claim, so its write needs an allowance. */
     ALLOW_WRITE,
-    /** No longer produced; see {@link Causality.Kind#CHANGES}. */
-    HOLD_ROW,
     /** javac does not see all that the proof needs. */
     RUN_PLUGIN,
     /** It offers one fix for a worker, and another for code without a claim. */

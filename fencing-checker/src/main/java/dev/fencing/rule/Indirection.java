@@ -9,8 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Ties a write that the database passes on to a fenced table to the foreign keys and triggers that do so. Releases up
- * to 0.4.0 reported those instead of the write. So if a build has accepted them, the write is only a warning. This type
- * is internal.
+ * to 0.4.0 reported those instead of the write. So if a build has accepted them, the write is only a warning.
  *
  * <p>The same holds for a statement that is set up in one place and run in another, which releases up to 0.5.0 reported
  * where it is set up.

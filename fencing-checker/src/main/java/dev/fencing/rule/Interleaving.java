@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The evidence for a finding about several statements of a claim table. This type is internal.
+ * The evidence for a finding about several statements of a claim table.
  *
  * @param steps a shortest order that shows the fault
  * @param partners each other statement with which the reported one has that fault

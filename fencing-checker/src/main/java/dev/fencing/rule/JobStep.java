@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A statement of a job table, as the reports draw it. This type is internal.
+ * A statement of a job table, as the reports draw it.
  *
  * @param method the method that has the statement; empty if none is known
  * @param to the states in which it leaves a row; none if it keeps the state

@@ -3,7 +3,7 @@ package dev.fencing.rule;
 import java.util.Set;
 
 /**
- * A write outside the Java sources that code can run by a name. This type is internal.
+ * A write outside the Java sources that code can run by a name.
  *
  * @param finding what is reported at the statement if no code is found to run it
  * @param text the text of its file

@@ -70,7 +70,7 @@ public enum Rule {
         return severity;
     }
 
-    /** Whether only its {@link FaultKind#SEVERE} findings are errors, and the others warnings. For internal use. */
+    /** Whether only its {@link FaultKind#SEVERE} findings are errors, and the others warnings. */
     public boolean hasWarnings() {
         return switch (this) {
             case LostWork,
@@ -87,7 +87,7 @@ public enum Rule {
 
     /**
      * Whether its finding rejects a statement outright. After any other finding, even an error, the statement's checks
-     * go on, so that accepting that finding hides no worse one. For internal use.
+     * go on, so that accepting that finding hides no worse one.
      */
     public boolean rejectsStatement() {
         return switch (this) {

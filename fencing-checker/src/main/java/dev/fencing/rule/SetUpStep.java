@@ -1,6 +1,6 @@
 package dev.fencing.rule;
 
-/** What an application needs for its first {@code @FencedJob}, in the order of the steps. For internal use. */
+/** What an application needs for its first {@code @FencedJob}, in the order of the steps. */
 public enum SetUpStep {
     RUNTIME("Add the dependency dev.fencing:fencing-runtime-core."),
     LEASE_TABLE("For the lease table, run mvn fencing:migration, or without migrations set"

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the survey shows of one job or listener. This type is internal.
+ * What the survey shows of one job or listener.
  *
  * @param start the offset of its method or callback in the file
  * @param distant the other tables that it may write, to which only long paths lead

@@ -42,22 +42,22 @@ public record WriteContext(
     public interface Values {
         Optional<BoundValue> boundTo(String name, int ordinal);
 
-        /** Whether these values select the row that a claim check of the transaction holds. For internal use. */
+        /** Whether these values select the row that a claim check of the transaction holds. */
         default RowLock selectHeldRow() {
             return RowLock.NONE;
         }
 
-        /** Whether they commit only together with a successful check of their claim. For internal use. */
+        /** Whether they commit only together with a successful check of their claim. */
         default boolean commitWithCheck() {
             return false;
         }
 
-        /** Whether the user assumes that their statement checks a claim, if it can. For internal use. */
+        /** Whether the user assumes that their statement checks a claim, if it can. */
         default boolean areOfAssumedCheck() {
             return false;
         }
 
-        /** Whether they select rows without a lock, which are then deleted by their keys. For internal use. */
+        /** Whether they select rows without a lock, which are then deleted by their keys. */
         default boolean selectFirst() {
             return false;
         }

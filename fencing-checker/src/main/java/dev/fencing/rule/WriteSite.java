@@ -10,10 +10,10 @@ import java.util.Optional;
  * @param path the file
  * @param start the offset in the file, in UTF-16 units from 0
  * @param note the allowance's reason if the write is allowed, the rule's id if it is a violation, otherwise empty
- * @param indirection the foreign keys and triggers through which it reaches the table, for internal use
- * @param passesGuards whether it sets the epoch, or a non-job writer makes it, for internal use
- * @param cover what the paths to it have shown, for internal use
- * @param effect what it does to existing rows, for internal use
+ * @param indirection the foreign keys and triggers through which it reaches the table
+ * @param passesGuards whether it sets the epoch, or a non-job writer makes it
+ * @param cover what the paths to it have shown
+ * @param effect what it does to existing rows
  */
 public record WriteSite(
         String table,
@@ -55,7 +55,7 @@ public record WriteSite(
         this(table, kind, path, start, status, note, indirection, false);
     }
 
-    /** Returns a copy with this value of {@link #passesGuards}. For internal use. */
+    /** Returns a copy with this value of {@link #passesGuards}. */
     public WriteSite passing(boolean passes) {
         return new WriteSite(table, kind, path, start, status, note, indirection, passes, cover, effect);
     }
@@ -71,22 +71,22 @@ public record WriteSite(
                 table, kind, path, start, Status.ALLOWED, reason, indirection, passesGuards, cover, effect);
     }
 
-    /** Returns a copy that is exempt, because this later migration starts the protection. For internal use. */
+    /** Returns a copy that is exempt, because this later migration starts the protection. */
     public WriteSite old(String migration) {
         return new WriteSite(table, kind, path, start, Status.OLD, "Protection starts with " + migration, indirection);
     }
 
-    /** Returns a copy that a non-job writer with this reason allows. For internal use. */
+    /** Returns a copy that a non-job writer with this reason allows. */
     public WriteSite ofNonJobWriter(String reason) {
         return allowed(NON_JOB + reason).coveredBy(Cover.NON_JOB_WRITER);
     }
 
-    /** Whether a non-job writer allows this write. For internal use. */
+    /** Whether a non-job writer allows this write. */
     public boolean isOfNonJobWriter() {
         return cover == Cover.NON_JOB_WRITER;
     }
 
-    /** Returns a copy whose proof depends on an assumption with this reason. For internal use. */
+    /** Returns a copy whose proof depends on an assumption with this reason. */
     public WriteSite assumed(String reason) {
         return new WriteSite(
                 table, kind, path, start, status, ASSUMED + reason, indirection, passesGuards, cover, effect);
@@ -100,17 +100,17 @@ public record WriteSite(
         return status == Status.FENCED && !note.isEmpty();
     }
 
-    /** Returns a copy with this value of {@link #cover}. For internal use. */
+    /** Returns a copy with this value of {@link #cover}. */
     public WriteSite coveredBy(Cover other) {
         return new WriteSite(table, kind, path, start, status, note, indirection, passesGuards, other, effect);
     }
 
-    /** Returns a copy with this value of {@link #effect}. For internal use. */
+    /** Returns a copy with this value of {@link #effect}. */
     public WriteSite having(Effect other) {
         return new WriteSite(table, kind, path, start, status, note, indirection, passesGuards, cover, other);
     }
 
-    /** What a write does to existing rows, which decides the guard that it meets. For internal use. */
+    /** What a write does to existing rows, which decides the guard that it meets. */
     public enum Effect {
         UPDATE,
         /** An update whose columns a library chooses. It may write back the epoch that it has read. */
@@ -123,7 +123,7 @@ public record WriteSite(
         OTHER
     }
 
-    /** Why the paths to a write are accepted. For internal use. */
+    /** Why the paths to a write are accepted. */
     public enum Cover {
         UNKNOWN,
         /** Each runs in a job of the runtime, which presents its epoch to the guards. */
@@ -140,7 +140,7 @@ public record WriteSite(
         FENCED,
         ALLOWED,
         VIOLATING,
-        /** In a migration that ran before the table was protected. For internal use: no public check returns it. */
+        /** In a migration that ran before the table was protected.  */
         OLD
     }
 }

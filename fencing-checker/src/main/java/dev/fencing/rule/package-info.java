@@ -1,4 +1,4 @@
-/** Applies the rules and allowances to SQL. The entry point is {@link dev.fencing.rule.FenceChecker}. */
+/** The rules, findings and fixes, as values. The sub-packages apply the rules to SQL, from {@code check.SqlChecker}. */
 @NullMarked
 package dev.fencing.rule;
 

@@ -3,8 +3,6 @@ package dev.fencing.schema;
 /**
  * A column of a table.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param name its name, without quotes and in lower case
  * @param nullable whether it may be NULL
  * @param startsAtZero whether its default is 0

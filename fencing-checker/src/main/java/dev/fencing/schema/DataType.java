@@ -8,8 +8,6 @@ import java.util.OptionalDouble;
 /**
  * The type of a column and, for an integer type, how large its values can be.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param name the type as written, in upper case, such as {@code NUMBER(19)}
  * @param digits the base-10 logarithm of its largest value, such as 9.33 for a 32-bit integer; empty for a non-integer
  *     or unknown type

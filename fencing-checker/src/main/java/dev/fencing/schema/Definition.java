@@ -7,8 +7,6 @@ import java.util.Optional;
 /**
  * A stored routine, trigger or rule.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param parameters a routine's parameters in lower case, such as {@code sku text}, if the database allows several
  *     routines with the same name; otherwise empty
  * @param on the table of a trigger or rule

@@ -7,8 +7,6 @@ import java.util.List;
 /**
  * A foreign key and its referential actions.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param at the statement or clause that defines it
  * @param name the constraint's name in lower case, or PostgreSQL's default name if it has none
  * @param child the referencing table, whose rows an action such as {@code ON DELETE CASCADE} changes

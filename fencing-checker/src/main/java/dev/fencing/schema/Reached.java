@@ -8,8 +8,6 @@ import java.util.Optional;
  * A table that a write affects: the table that the statement names, the table behind a view or synonym, or a parent or
  * partition of such a table.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param name the table's current name
  * @param table its definition, if known
  * @param through the view through which it is written, if any

@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 
 /**
  * The tables, views, synonyms, routines, triggers and rules defined by the analysed statements.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public final class Schema {
 

@@ -8,8 +8,6 @@ import java.util.Optional;
 
 /**
  * One change that a statement makes to the schema. Column and constraint names are unquoted and in lower case.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public sealed interface SchemaChange {
 

@@ -15,8 +15,6 @@ import java.util.Set;
  * A table, as defined by the statements analysed so far. A renamed table remains the same object, with the same id.
  *
  * <p>A table is modified only by the {@link SchemaBuilder} that created it.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public final class Table {
 

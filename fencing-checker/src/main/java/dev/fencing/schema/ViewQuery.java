@@ -7,8 +7,6 @@ import java.util.Optional;
 /**
  * The parts of a view's query that determine which tables and columns a write to the view affects.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param names the view's column list, as in {@code CREATE VIEW v (a, b)}, if it has one
  * @param items the select list
  * @param from the tables that it reads; empty if it is not updatable (for example, because it has GROUP BY, DISTINCT or

@@ -8,15 +8,13 @@ import java.util.function.Function;
  * What is known about the Java value that a program binds to an SQL parameter. The value may be a base value plus a
  * constant, as in {@code epoch + 1}.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param identity names the base value; two parameters have the same identity only if their base value is the same
  * @param increment the positive constant that is added to the base value, or 0
  * @param selected the query column from which the base value was read earlier in the same transaction
  * @param constant the value, if it is the same in every execution
  * @param kind how the value was produced, as far as that is known
- * @param read the query column from which the base value was read, in whichever transaction; for internal use
- * @param choices the constants of which the value is one, if there are several; for internal use
+ * @param read the query column from which the base value was read, in whichever transaction
+ * @param choices the constants of which the value is one, if there are several
  */
 public record BoundValue(
         String identity,
@@ -45,8 +43,7 @@ public record BoundValue(
         /** The value contains a random UUID that was generated in the same call of the Java method. */
         UNIQUE,
         /**
-         * Other code passes the value: the column that it has read, or one of the choices for it or its elements. For
-         * internal use.
+         * Other code passes the value: the column that it has read, or one of the choices for it or its elements.
          */
         PASSED,
         OTHER
@@ -65,7 +62,7 @@ public record BoundValue(
             this(query, column, token -> Optional.empty());
         }
 
-        /** For internal use: returns the constant that is bound to each parameter of the query, where that is known. */
+        /** Returns the constant that is bound to each parameter of the query, where that is known. */
         public List<Optional<Constant>> constants() {
             return query.parameters()
                     .map(token -> bound.apply(token).flatMap(BoundValue::constant))
@@ -93,7 +90,7 @@ public record BoundValue(
             return kind == TokenKind.NUMBER;
         }
 
-        /** For internal use: whether it is a string, and not the name of an enum constant. */
+        /** Whether it is a string, and not the name of an enum constant. */
         public boolean isText() {
             return kind == TokenKind.STRING && enumNames.isEmpty();
         }
@@ -126,17 +123,17 @@ public record BoundValue(
         return new BoundValue(identity, increment + more, selected, Optional.empty(), kind);
     }
 
-    /** For internal use: returns this value with the constants that other code passes for it. */
+    /** Returns this value with the constants that other code passes for it. */
     public BoundValue passing(List<Constant> constants) {
         return new BoundValue(identity, increment, selected, constant, Kind.PASSED, read, constants);
     }
 
-    /** For internal use: returns this value as one that other code has read from a column. */
+    /** Returns this value as one that other code has read from a column. */
     public BoundValue passing(Selected column) {
         return new BoundValue(identity, increment, selected, constant, Kind.PASSED, Optional.of(column), choices);
     }
 
-    /** For internal use: returns this value without what only other code shows about it. */
+    /** Returns this value without what only other code shows about it. */
     public BoundValue withoutPassed() {
         return kind == Kind.PASSED ? new BoundValue(identity, increment, selected, constant, Kind.OTHER) : this;
     }

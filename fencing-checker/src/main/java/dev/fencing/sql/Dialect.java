@@ -6,8 +6,6 @@ import java.util.Optional;
  * The syntax and behaviour of one database, as needed to find statements and writes.
  *
  * <p>The defaults describe standard SQL.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public interface Dialect {
 
@@ -16,7 +14,7 @@ public interface Dialect {
 
     /**
      * Whether the lexer and the splitter apply their later corrections, such as H2's {@code //} comments. Baselines
-     * hash the tokens of the plain dialects, so this is true only for a {@link Reading}. For internal use.
+     * hash the tokens of the plain dialects, so this is true only for a {@link Reading}.
      */
     default boolean hasCorrections() {
         return false;

@@ -5,8 +5,6 @@ import java.util.Locale;
 /**
  * The size limits of the analysis. SQL that exceeds one is skipped and reported.
  * {@code docs/maintainers/analysis-limits.md} lists them for users.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public enum Limit {
     STATEMENT_TOKENS(1_000_000, "tokens in one statement"),

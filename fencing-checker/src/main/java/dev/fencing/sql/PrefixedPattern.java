@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * A regular expression for searching whole files. {@link Matcher#find} tries its pattern at every character, while this
- * tries it only where a match can begin. This type is internal.
+ * tries it only where a match can begin.
  */
 public final class PrefixedPattern {
 

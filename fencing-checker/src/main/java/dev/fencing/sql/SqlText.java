@@ -18,8 +18,6 @@ import java.util.regex.Pattern;
  *
  * <p>A part that is {@linkplain #fillIn filled in} from a setting may be a secret. Whatever quotes SQL for people uses
  * {@link #withPlaceholders}.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public final class SqlText {
 

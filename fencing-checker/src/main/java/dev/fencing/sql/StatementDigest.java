@@ -14,8 +14,6 @@ import java.util.stream.Stream;
  * fixed size however long the statement is. Baselines store values derived from it, so a change to the computation
  * needs a new baseline version.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param hash 128 bits in hexadecimal
  * @param complete whether the whole statement is known before run time
  * @param text the beginning of the SQL on one line, with its placeholders, for people to read; {@link #equals} ignores
@@ -167,7 +165,7 @@ public record StatementDigest(
         return HexFormat.of().formatHex(digest.digest(), 0, 16);
     }
 
-    /** For internal use: returns a new SHA-256 digest. */
+    /** Returns a new SHA-256 digest. */
     public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");

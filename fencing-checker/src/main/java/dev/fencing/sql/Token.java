@@ -5,8 +5,6 @@ import java.util.Locale;
 /**
  * One SQL token.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param kind the token type
  * @param start the start offset in the text, from 0
  * @param end the end offset, exclusive
@@ -47,12 +45,12 @@ public record Token(TokenKind kind, int start, int end, String value) {
         return kind == TokenKind.WORD || kind == TokenKind.QUOTED_NAME;
     }
 
-    /** For internal use: returns the value in upper case, as keywords are listed. */
+    /** Returns the value in upper case, as keywords are listed. */
     public String upperCase() {
         return value.toUpperCase(Locale.ROOT);
     }
 
-    /** For internal use: returns the value in lower case, as names are compared. */
+    /** Returns the value in lower case, as names are compared. */
     public String lowerCase() {
         return value.toLowerCase(Locale.ROOT);
     }

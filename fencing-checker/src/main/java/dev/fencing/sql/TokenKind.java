@@ -2,8 +2,6 @@ package dev.fencing.sql;
 
 /**
  * The type of a {@link Token}. Comments and white space produce no tokens.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public enum TokenKind {
     /** A keyword or an unquoted name. */

@@ -6,8 +6,6 @@ import java.util.stream.Stream;
 
 /**
  * A sequence of tokens, such as a statement or clause, with its text. Immutable; slices share one list.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public final class Tokens {
 
@@ -83,7 +81,7 @@ public final class Tokens {
     }
 
     /**
-     * For internal use: returns the index of the first of the keywords or symbols at or after {@code from}, also inside
+     * Returns the index of the first of the keywords or symbols at or after {@code from}, also inside
      * brackets, or {@link #size()} if there is none.
      */
     public int find(int from, String... keywords) {
@@ -95,7 +93,7 @@ public final class Tokens {
         return size();
     }
 
-    /** For internal use: returns whether any word or quoted name is {@code name}, ignoring case. */
+    /** Returns whether any word or quoted name is {@code name}, ignoring case. */
     public boolean mentions(String name) {
         String lowerCase = name.toLowerCase(Locale.ROOT);
         return tokens.stream()
@@ -143,12 +141,12 @@ public final class Tokens {
         return marked ? "@" + name : name;
     }
 
-    /** For internal use: returns the {@linkplain #nameOf name} of each token. */
+    /** Returns the {@linkplain #nameOf name} of each token. */
     public Stream<String> names() {
         return tokens.stream().map(this::nameOf);
     }
 
-    /** For internal use: returns the bind parameters and variables, in order. */
+    /** Returns the bind parameters and variables, in order. */
     public Stream<Token> parameters() {
         return tokens.stream().filter(token -> token.kind() == TokenKind.PARAMETER);
     }

@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * A table of jobs or leases that workers claim. It serialises the claims, and so acts as the arbiter.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param epochColumn the counter that each claim increments, in lower case
  * @param statusColumn the status column in lower case; {@link #NONE} if only the lease shows whether a row is claimed
  * @param claimedStatuses the statuses of a claimed job

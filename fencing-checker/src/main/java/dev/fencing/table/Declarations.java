@@ -11,8 +11,6 @@ import java.util.stream.Stream;
 
 /**
  * All tables declared by annotations, options and other modules' indexes. Immutable, with constant-time lookup by name.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public final class Declarations {
 

@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * The name that a mapping gives a table, before a {@link NamingStrategy} or a prefix is applied.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param declared whether the table's declaration states a name too
  */
 public record EntityName(Optional<Identifier> schema, Identifier table, boolean declared, Kind kind) {

@@ -5,8 +5,6 @@ import java.util.Optional;
 /**
  * A table whose rows are protected from stale workers.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param name the table
  * @param epochColumn the column that holds the epoch of the row's last writer, in lower case; empty if the table is
  *     fenced by transactions

@@ -6,8 +6,6 @@ import java.util.regex.Pattern;
 /**
  * One part of a name, in the case in which it is written.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param text the name without its quotes
  */
 public record Identifier(String text, boolean quoted) {

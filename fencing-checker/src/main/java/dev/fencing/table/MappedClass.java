@@ -9,8 +9,6 @@ import java.util.Set;
 /**
  * An entity defined in an ORM mapping file.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param type the qualified class name
  * @param name the entity name in queries
  * @param tables the tables that it maps; empty if the class determines them

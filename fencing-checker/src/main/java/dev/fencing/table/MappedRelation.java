@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * A cascading association in an ORM mapping file.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param attribute the attribute name
  * @param target the qualified name of the target class, if given
  * @param path the file

@@ -4,8 +4,6 @@ import java.util.Locale;
 
 /**
  * A physical naming strategy of Hibernate. It applies to the names in annotations as well as to class names.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public enum NamingStrategy {
     /**

@@ -1,7 +1,7 @@
 package dev.fencing.table;
 
 /**
- * Whether a successful claim check of the same transaction holds the row that a statement changes. For internal use.
+ * Whether a successful claim check of the same transaction holds the row that a statement changes.
  */
 public enum RowLock {
     NONE,

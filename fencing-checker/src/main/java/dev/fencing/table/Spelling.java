@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * The names that a table's declaration puts in quotes, in their original case. The checks ignore case, but generated
  * DDL must not. A name that is not quoted is absent.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public record Spelling(
         Optional<String> schema,

@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * The name of a table, with or without its schema. Names match ignoring case and quotes.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param schema the schema, without quotes, in lower case
  * @param name the table, without quotes, in lower case
  */

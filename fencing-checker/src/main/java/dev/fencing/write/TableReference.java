@@ -8,8 +8,6 @@ import java.util.Optional;
 /**
  * A table or derived table that a write reads in addition to its target.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param name the table; empty for a CTE, subquery, VALUES list or function
  * @param alias its alias, in lower case
  * @param query the query of a subquery or CTE

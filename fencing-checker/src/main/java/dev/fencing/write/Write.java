@@ -11,8 +11,6 @@ import java.util.Optional;
  *
  * <p>A statement that writes several tables, such as a multi-table UPDATE, yields one write per table. All tokens of a
  * write belong to the text of {@link #at()}, which may be a routine body or a dynamic SQL string.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public sealed interface Write {
 

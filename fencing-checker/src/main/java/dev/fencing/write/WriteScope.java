@@ -9,8 +9,6 @@ import java.util.Optional;
 /**
  * The context of a write: its enclosing script or routine, and the variables in scope.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param kind the kind of enclosing code
  * @param variables which variables may hold the claim's epoch
  * @param firesOn for a trigger or rule, the table whose change fires it

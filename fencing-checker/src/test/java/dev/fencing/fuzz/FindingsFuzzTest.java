@@ -1,10 +1,12 @@
 package dev.fencing.fuzz;
 
+import java.util.Optional;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Edit;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Migration;
 import dev.fencing.sql.SqlSource;
@@ -15,7 +17,7 @@ import java.util.List;
 /** Findings stand in the file, and what would mend them can be put in place, in a script as in a migration. */
 class FindingsFuzzTest {
 
-    private static final FenceChecker CHECKER = new FenceChecker(
+    private static final SqlChecker CHECKER = new SqlChecker(
             TableOptions.parse(
                     "inventory:writer_epoch:STRICT,report_line:writer_epoch:REENTRANT", "jobs:lease_epoch:status"),
             LocalDate.of(2026, 6, 1));
@@ -28,8 +30,8 @@ class FindingsFuzzTest {
 
     private static void read(SqlSource source) {
         List<Migration> history = List.of(new Migration("V1", List.of(source)));
-        CHECKER.knowing(CHECKER.schemaAfter(history));
-        for (CheckResult result : List.of(CHECKER.script(source), CHECKER.history(history))) {
+        CHECKER.withSchema(CHECKER.schemaAfter(history));
+        for (CheckResult result : List.of(CHECKER.script(source, SqlOrigin.Script.SQL), CHECKER.history(history, Optional.empty()))) {
             result.findings().forEach(finding -> stands(finding, source.text().text()));
         }
     }

@@ -1,5 +1,7 @@
 package dev.fencing.rule;
 
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -142,9 +144,8 @@ final class ClaimMessagesTest {
     void aTeamWithASequenceIsNotToldToAddOne(String sql) {
         EpochCounters counters =
                 EpochCounters.DEFAULT.andOfClaims(List.of("SET lease_epoch = nextval('epochs')"), TABLES);
-        Finding finding = InternalAccess.withCounters(new FenceChecker(TABLES), counters)
-                .script(new SqlSource("a.sql", SqlText.of(sql), Dialects.named("postgresql")))
-                .findings()
+        Finding finding = new SqlChecker(TABLES).withCounters(counters)
+                .script(new SqlSource("a.sql", SqlText.of(sql), Dialects.named("postgresql")), SqlOrigin.Script.SQL) .findings()
                 .get(0);
 
         assertThat(finding.message() + finding.remedy())
@@ -181,8 +182,8 @@ final class ClaimMessagesTest {
     }
 
     private static List<Finding> findings(String sql) {
-        return new FenceChecker(TABLES)
-                .script(new SqlSource("a.sql", SqlText.of(sql), Dialects.named("postgresql")))
+        return new SqlChecker(TABLES)
+                .script(new SqlSource("a.sql", SqlText.of(sql), Dialects.named("postgresql")), SqlOrigin.Script.SQL)
                 .findings();
     }
 }

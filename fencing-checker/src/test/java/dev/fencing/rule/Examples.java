@@ -1,5 +1,8 @@
 package dev.fencing.rule;
 
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.dialect.Dialects;
@@ -33,21 +36,21 @@ final class Examples {
         return new Examples(TableOptions.parse(tables, claimTables), dialect);
     }
 
-    FenceChecker checker() {
-        return new FenceChecker(declarations, TODAY);
+    SqlChecker checker() {
+        return new SqlChecker(declarations, TODAY);
     }
 
     List<String> script(String sql) {
-        return show(checker().script(source("script.sql", sql)), List.of(sql));
+        return show(checker().script(source("script.sql", sql), SqlOrigin.Script.SQL), List.of(sql));
     }
 
     CheckResult scriptResult(String sql) {
-        return checker().script(source("script.sql", sql));
+        return checker().script(source("script.sql", sql), SqlOrigin.Script.SQL);
     }
 
     /** Checks these migrations in order. Each finding is prefixed with its migration, such as {@code V1}. */
     List<String> history(String... migrations) {
-        return show(checker().history(migrations(migrations)), List.of(migrations));
+        return show(checker().history(migrations(migrations), Optional.empty()), List.of(migrations));
     }
 
     List<Migration> migrations(String... texts) {
@@ -60,11 +63,11 @@ final class Examples {
     }
 
     List<String> java(JavaPlace place, String sql) {
-        return show(checker().java(source("Stock.java", sql), place), List.of(sql));
+        return show(checker().java("Stock.java", ParsedSql.ofString(source("Stock.java", sql)), place, Notation.SQL), List.of(sql));
     }
 
     List<String> mapper(Optional<JavaPlace> method, String sql) {
-        return show(checker().mapper(source("Mapper.xml", sql), method, Notation.MAPPER), List.of(sql));
+        return show(checker().mapper("Mapper.xml", ParsedSql.ofString(source("Mapper.xml", sql)), method, Notation.MAPPER), List.of(sql));
     }
 
     SqlSource source(String path, String sql) {

@@ -1,5 +1,7 @@
 package dev.fencing.rule;
 
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.sql.SqlSource;
@@ -27,7 +29,7 @@ class GrowthTest {
     /** The shortest time that is compared. Shorter times mostly reflect the clock's resolution and JIT compilation. */
     private static final long LEAST_NANOSECONDS = 3_000_000;
 
-    private static final FenceChecker CHECKER = new FenceChecker(
+    private static final SqlChecker CHECKER = new SqlChecker(
             TableOptions.parse("inventory:writer_epoch:STRICT", "jobs:lease_epoch:status"), LocalDate.of(2026, 6, 1));
 
     @ParameterizedTest(name = "{0}: {1}[{2}]{3}")
@@ -69,7 +71,7 @@ class GrowthTest {
         String text = "DECLARE @s varchar(max) = 'DELETE FROM inventory WHERE " + "a = 1 OR ".repeat(20_000) + "a = 1';"
                 + " EXEC(@s);".repeat(runs);
 
-        CheckResult result = CHECKER.script(source("sqlserver", text));
+        CheckResult result = CHECKER.script(source("sqlserver", text), SqlOrigin.Script.SQL);
 
         assertThat(result.findings()).extracting(Finding::rule).contains(Rule.MissingEpochPredicate);
         if (runs > 1) {
@@ -92,7 +94,7 @@ class GrowthTest {
 
     private static long timed(SqlSource source) {
         long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        CHECKER.script(source);
+        CHECKER.script(source, SqlOrigin.Script.SQL);
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
     }
 }

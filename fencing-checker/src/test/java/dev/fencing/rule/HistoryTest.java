@@ -1,5 +1,6 @@
 package dev.fencing.rule;
 
+import dev.fencing.rule.context.SqlOrigin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.schema.Schema;
@@ -244,8 +245,8 @@ final class HistoryTest {
                         CREATE, "CREATE VIEW north AS SELECT * FROM inventory WHERE location = 'north';"));
         CheckResult result = postgresql
                 .checker()
-                .knowing(schema)
-                .script(postgresql.source("repair.sql", "UPDATE north SET quantity = 0;"));
+                .withSchema(schema)
+                .script(postgresql.source("repair.sql", "UPDATE north SET quantity = 0;"), SqlOrigin.Script.SQL);
         assertThat(result.findings()).extracting(Finding::rule).containsExactly(Rule.MissingEpochPredicate);
     }
 }

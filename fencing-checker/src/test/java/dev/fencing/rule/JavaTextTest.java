@@ -1,8 +1,10 @@
 package dev.fencing.rule;
 
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.Bindings.Source;
+
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -46,12 +48,13 @@ final class JavaTextTest {
                 FencedTable.Comparison.STRICT,
                 Optional.empty(),
                 Optional.of("app.InventoryStore"));
-        FenceChecker checker = new FenceChecker(new Declarations(List.of(table), List.of()), Examples.TODAY);
+        SqlChecker checker = new SqlChecker(new Declarations(List.of(table), List.of()), Examples.TODAY);
         JavaPlace store = place(new Permission.FencedWrite(List.of(), "app.InventoryStore"), Bindings.unknown());
         JavaPlace other = place(new Permission.FencedWrite(List.of(), "app.InventoryImport"), Bindings.unknown());
-        assertThat(checker.java(postgresql.source("A.java", FENCED), store).findings())
+        ParsedSql sql = ParsedSql.ofString(postgresql.source("A.java", FENCED));
+        assertThat(checker.java("A.java", sql, store, Notation.SQL).findings())
                 .isEmpty();
-        assertThat(checker.java(postgresql.source("A.java", FENCED), other).findings())
+        assertThat(checker.java("A.java", sql, other, Notation.SQL).findings())
                 .extracting(Finding::rule)
                 .containsExactly(Rule.UnfencedWrite);
     }
@@ -131,7 +134,7 @@ final class JavaTextTest {
 
     private static JavaPlace bound(String... values) {
         Bindings bindings = (name, ordinal) ->
-                values[ordinal].equals("token") ? new Source.Claim() : new Source.Other(values[ordinal]);
+                values[ordinal].equals("token") ? new Provenance.Claim() : new Provenance.Other(values[ordinal]);
         return place(new Permission.FencedWrite(List.of(), "app.Store"), bindings);
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.rule;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.rule.message.SwitchedOff;
@@ -181,7 +182,7 @@ final class RemedyTest {
         String created = "CREATE TABLE inventory (sku text, quantity int, writer_epoch bigint NOT NULL DEFAULT 0);";
         CheckResult result = postgresql
                 .checker()
-                .history(postgresql.migrations(created, "UPDATE inventory SET quantity = 0 WHERE sku = :sku;"));
+                .history(postgresql.migrations(created, "UPDATE inventory SET quantity = 0 WHERE sku = :sku;"), Optional.empty());
 
         assertThat(result.findings())
                 .singleElement()
@@ -236,7 +237,7 @@ final class RemedyTest {
                         "CREATE FUNCTION clear() RETURNS trigger LANGUAGE plpgsql AS $$"
                                 + " BEGIN UPDATE stock SET quantity = 0; RETURN NEW; END $$;"
                                 + " CREATE TRIGGER clear AFTER INSERT ON orders FOR EACH ROW EXECUTE FUNCTION clear();",
-                        "CREATE PROCEDURE empty(p_epoch bigint) LANGUAGE sql AS $$ UPDATE stock SET quantity = 0 $$;"));
+                        "CREATE PROCEDURE empty(p_epoch bigint) LANGUAGE sql AS $$ UPDATE stock SET quantity = 0 $$;"), Optional.empty());
 
         assertThat(result.findings()).hasSize(2);
         assertThat(result.findings().get(0).message()).contains("its target stock does not expose writer_epoch");

@@ -15,7 +15,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The command line: its entry point and exit codes. Run {@code explain cli} for its manual. */
+/** The command line: its entry point and exit codes. Run {@code explain command-line} for its manual. */
 @Command(
         name = "fencing",
         scope = ScopeType.INHERIT,
@@ -24,7 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         abbreviateSynopsis = true,
         usageHelpWidth = 100,
         description = "Finds writes to protected tables that lack the fencing token.",
-        footer = "%nExit codes: 0 clean, 1 findings, 2 bad usage or an incomplete run.%nRun 'explain cli' for the"
+        footer = "%nExit codes: 0 clean, 1 findings, 2 bad usage or an incomplete run.%nRun 'explain command-line' for the"
                 + " manual.")
 public final class Main implements Callable<Integer> {
 

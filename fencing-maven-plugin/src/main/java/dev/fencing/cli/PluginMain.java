@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Properties;
 
-/** The entry point of the processes that the Gradle and Maven plugins start. This type is internal. */
+/** The entry point of the processes that the Gradle and Maven plugins start. */
 public final class PluginMain {
 
     /** The argument for a process that stays for a whole build, because Maven asks in each module's turn. */

@@ -11,8 +11,7 @@ import java.util.OptionalInt;
 
 /**
  * Restarts the command line in a JVM that is tuned for short runs, because a jar cannot carry JVM options. A check
- * usually ends before the optimising compiler pays off, and on few cores that compiler competes with it. This type is
- * internal.
+ * usually ends before the optimising compiler pays off, and on few cores that compiler competes with it.
  */
 public final class TunedJvm {
 

@@ -58,29 +58,6 @@ public record CheckConfig(
         usual = List.copyOf(usual);
     }
 
-    /** Returns the configuration for a folder without a project, in which only named paths are read. */
-    public static CheckConfig in(Path folder) {
-        return new CheckConfig(
-                folder,
-                folder,
-                "",
-                "",
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Project.none(folder),
-                TableIndexes.none(),
-                "auto",
-                OptionalInt.empty(),
-                "UTF-8",
-                Optional.empty(),
-                true,
-                false,
-                Controls.NONE,
-                FrontEnd.MAVEN);
-    }
-
     /** Returns an empty ledger for reading the module's files. */
     public InputLedger newLedger() {
         return new InputLedger(root, Encoding.named(encoding), project);
@@ -93,84 +70,13 @@ public record CheckConfig(
                 .reduce(path -> false, Predicate::or);
     }
 
-    public CheckConfig withTables(String fenced, String claims) {
-        return with(copy -> {
-            copy.tables = fenced;
-            copy.claimTables = claims;
-        });
+    /** Returns a copy that names no paths and no dialect. */
+    CheckConfig withDefaultInputs() {
+        return new CheckConfig(root, folder, tables, claimTables, List.of(), List.of(), List.of(), usual, project, declaring, "auto", release, encoding, baseline, complete, allowEmpty, controls, frontEnd);
     }
 
-    public CheckConfig withMigrations(String... named) {
-        return with(copy -> copy.migrations = List.of(named));
-    }
-
-    public CheckConfig withMappers(String... named) {
-        return with(copy -> copy.mappers = List.of(named));
-    }
-
-    public CheckConfig withSources(String... named) {
-        return with(copy -> copy.sources = List.of(named));
-    }
-
-    public CheckConfig withProject(Project described, List<Path> locations) {
-        return with(copy -> {
-            copy.project = described;
-            copy.usual = locations;
-        });
-    }
-
-    public CheckConfig withDeclaring(TableIndexes declaring) {
-        return with(copy -> copy.declaring = declaring);
-    }
-
-    public CheckConfig withDialect(String named) {
-        return with(copy -> copy.dialect = named);
-    }
-
-    public CheckConfig withBaseline(String named) {
-        return with(copy -> copy.baseline = Optional.of(named));
-    }
-
-    public CheckConfig withControls(Controls controls) {
-        return with(copy -> copy.controls = controls);
-    }
-
-    private CheckConfig with(Consumer<Copy> change) {
-        Copy copy = new Copy();
-        change.accept(copy);
-        return new CheckConfig(
-                root,
-                folder,
-                copy.tables,
-                copy.claimTables,
-                copy.migrations,
-                copy.mappers,
-                copy.sources,
-                copy.usual,
-                copy.project,
-                copy.declaring,
-                copy.dialect,
-                release,
-                encoding,
-                copy.baseline,
-                complete,
-                allowEmpty,
-                copy.controls,
-                frontEnd);
-    }
-
-    /** A mutable copy, so that each method names only the components that it changes. */
-    private final class Copy {
-        private String tables = CheckConfig.this.tables;
-        private String claimTables = CheckConfig.this.claimTables;
-        private List<String> migrations = CheckConfig.this.migrations;
-        private List<String> mappers = CheckConfig.this.mappers;
-        private List<String> sources = CheckConfig.this.sources;
-        private List<Path> usual = CheckConfig.this.usual;
-        private Project project = CheckConfig.this.project;
-        private TableIndexes declaring = CheckConfig.this.declaring;
-        private String dialect = CheckConfig.this.dialect;
-        private Optional<String> baseline = CheckConfig.this.baseline;
-        private Controls controls = CheckConfig.this.controls;
+    /** Returns a copy with other default locations and controls. */
+    CheckConfig reading(List<Path> locations, Controls others) {
+        return new CheckConfig(root, folder, tables, claimTables, migrations, mappers, sources, locations, project, declaring, dialect, release, encoding, baseline, complete, allowEmpty, others, frontEnd);
     }
 }

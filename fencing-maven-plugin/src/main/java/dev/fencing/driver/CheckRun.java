@@ -12,13 +12,9 @@ public final class CheckRun {
     /**
      * Reads and checks the configured inputs.
      *
+     * @param progress gets a line every ten seconds, from another thread
      * @throws ConfigurationException if an option is invalid, no table is declared, or no input is found
      */
-    public static Report of(CheckConfig config) {
-        return of(config, line -> {});
-    }
-
-    /** The same, passing a line to {@code progress} every ten seconds, from another thread. */
     public static Report of(CheckConfig config, Consumer<String> progress) {
         ModuleConfig module = ModuleConfig.alone(config);
         return BuildRun.of(List.of(module), progress).report(module.name());

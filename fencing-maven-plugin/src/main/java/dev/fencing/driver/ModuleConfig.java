@@ -60,8 +60,7 @@ public record ModuleConfig(
 
     /** Returns the module as one that is only read, without the options that may have prevented that. */
     public ModuleConfig withDefaultInputs() {
-        CheckConfig plain = config.withMigrations().withMappers().withSources().withDialect("auto");
-        return with(plain, checked() ? Role.APART : role);
+        return with(config.withDefaultInputs(), checked() ? Role.APART : role);
     }
 
     ModuleConfig with(CheckConfig changed, Role as) {

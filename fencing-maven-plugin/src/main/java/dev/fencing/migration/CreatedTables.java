@@ -1,7 +1,7 @@
 package dev.fencing.migration;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.input.file.Step;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.Table;
 import dev.fencing.table.TableName;
@@ -19,7 +19,7 @@ public record CreatedTables(List<Schema> schemas) {
                 .map(table -> '"' + table.name() + '"')
                 .distinct()
                 .collect(Collectors.joining(","));
-        FenceChecker checker = new FenceChecker(TableOptions.parse(names, ""));
+        SqlChecker checker = new SqlChecker(TableOptions.parse(names, ""));
         return new CreatedTables(histories.stream()
                 .map(history -> checker.schemaAfter(
                         history.stream().map(Step::migration).toList()))

@@ -55,42 +55,6 @@ public final class HelpPage {
             "troubleshooting",
             "upgrading");
 
-    /** Released page names, and the guide that has taken in each page. */
-    private static final Map<String, String> FORMER_NAMES = Map.ofEntries(
-            Map.entry("annotations", "concepts"),
-            Map.entry("batches", "scheduled-jobs"),
-            Map.entry("chaos", "soundness"),
-            Map.entry("claims", "claim-table-reference"),
-            Map.entry("cli", "command-line"),
-            Map.entry("compatibility", "upgrading"),
-            Map.entry("exceptions", "spring"),
-            Map.entry("executions", "job-queue"),
-            Map.entry("failover", "databases"),
-            Map.entry("fenced-commits", "runtime"),
-            Map.entry("fenced-transactions", "runtime"),
-            Map.entry("fenced-writes", "runtime"),
-            Map.entry("glossary", "concepts"),
-            Map.entry("installing", "getting-started"),
-            Map.entry("job-tables", "runtime"),
-            Map.entry("kotlin", "inputs"),
-            Map.entry("listeners", "spring"),
-            Map.entry("monitoring", "operations"),
-            Map.entry("named-leases", "runtime"),
-            Map.entry("non-job-writers", "concepts"),
-            Map.entry("pools", "databases"),
-            Map.entry("quarkus-and-micronaut", "runtime"),
-            Map.entry("reports", "maven"),
-            Map.entry("rolling-out", "guards"),
-            Map.entry("runbook", "operations"),
-            Map.entry("schedulers", "scheduled-jobs"),
-            Map.entry("shared-counter", "epoch-predicate"),
-            Map.entry("shedlock", "scheduled-jobs"),
-            Map.entry("spring-batch", "spring"),
-            Map.entry("takeover", "operations"),
-            Map.entry("testing", "scheduled-jobs"),
-            Map.entry("verdicts", "soundness"),
-            Map.entry("writes", "epoch-predicate"));
-
     private static final String RULES = "rules/README";
 
     private static final Pattern RELATIVE_LINK = Pattern.compile("\\[([^\\[\\]]++)]\\((?!https?://)[\\w./#-]++\\)");
@@ -119,8 +83,8 @@ public final class HelpPage {
      * @param name a rule id, a guide's name, or a link from another page: {@code ../claim-table-reference.md#in-java}
      */
     public static Optional<String> named(String name) {
-        String plain = name.strip().replaceFirst("\\.md(#.*)?$", "").replaceFirst("^.*/", "");
-        String wanted = FORMER_NAMES.getOrDefault(plain.toLowerCase(Locale.ROOT), plain);
+        String wanted = name.strip().replaceFirst("\\.md(#.*)?$", "").replaceFirst("^.*/", "");
+        
         Stream<String> rules = Arrays.stream(Rule.values()).map(rule -> "rules/" + rule.id());
         return Stream.concat(Stream.concat(Stream.of(RULES), rules), GUIDES.stream())
                 .filter(page -> page.replaceFirst("^.*/", "").equalsIgnoreCase(wanted))

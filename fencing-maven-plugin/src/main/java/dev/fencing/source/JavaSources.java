@@ -1,8 +1,9 @@
 package dev.fencing.source;
 
-import dev.fencing.code.ConfiguredModule;
+import dev.fencing.code.resolve.ClasspathLookup;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.code.Module;
-import dev.fencing.code.Outside;
 import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
 import dev.fencing.code.calls.CallGraph;
@@ -29,7 +30,6 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
@@ -153,7 +153,7 @@ public final class JavaSources {
                 read,
                 others.stream().map(JavaFile::path).collect(Collectors.toSet()),
                 unreadable,
-                ConfiguredModule.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped, sql, modules),
+                Module.of(all, all.isEmpty() ? ClasspathLookup.none() : classPath.open(), mapped, sql, modules),
                 parser);
     }
 
@@ -172,7 +172,7 @@ public final class JavaSources {
 
     /** Whether the sources import a library that has no model, and there is no class path to tell what it does. */
     public boolean lacksClassPath() {
-        return ConfiguredModule.lacksClassPath(module);
+        return module.lacksClassPath();
     }
 
     /** Returns the number of files that {@link #check} visits. */
@@ -234,19 +234,19 @@ public final class JavaSources {
 
     /** Checks the JPQL and HQL writes in mapping files. */
     public CheckResult checkQueries(
-            List<SqlSource> queries, Declarations declarations, FenceChecker checker, LocalDate today) {
+            List<SqlSource> queries, Declarations declarations, SqlChecker checker, LocalDate today) {
         MappedQueries rules = new MappedQueries(index(), declarations, checker, today);
         return queries.stream().map(rules::check).reduce(CheckResult.empty(), CheckResult::and);
     }
 
     /** Checks the statements that a program looks up by name, which may be SQL or JPQL. */
     public CheckResult checkLookedUp(
-            List<SqlSource> texts, Declarations declarations, FenceChecker checker, LocalDate today) {
+            List<SqlSource> texts, Declarations declarations, SqlChecker checker, LocalDate today) {
         MappedQueries rules = new MappedQueries(index(), declarations, checker, today);
         return SharedAllowances.of(
                 texts,
                 texts.stream()
-                        .map(text -> rules.checkEither(text, checker.mapper(text, Optional.empty(), Notation.SQL)))
+                        .map(text -> rules.checkEither(text, checker.mapper(text.path(), ParsedSql.ofString(text), Optional.empty(), Notation.SQL)))
                         .toList());
     }
 
@@ -258,22 +258,8 @@ public final class JavaSources {
 
     /** Returns the queries that cannot be checked, because the class of the entity that they write is missing. */
     public List<SqlSource> ofUnknownEntities(List<SqlSource> queries, Declarations declarations, LocalDate today) {
-        MappedQueries rules = new MappedQueries(index(), declarations, new FenceChecker(declarations, today), today);
+        MappedQueries rules = new MappedQueries(index(), declarations, new SqlChecker(declarations, today), today);
         return queries.stream().filter(query -> !rules.isKnown(query)).toList();
-    }
-
-    /**
-     * Checks all files together.
-     *
-     * @param declarations all tables that are declared, those of these files among them
-     * @param checker checks the SQL that is found; it may know a schema
-     * @param today the day on which allowances must still hold
-     * @param answering the methods, by their fully qualified names, of which mapper files hold the text, and whose
-     *     result says whether it was fenced out
-     */
-    public CheckResult check(Declarations declarations, FenceChecker checker, LocalDate today, Set<String> answering) {
-        return check(declarations, checker, today, answering, Map.of(), Map.of(), Set.of(), List.of(), path -> {})
-                .result();
     }
 
     /** Returns the shared counters that the sources name. */
@@ -319,7 +305,7 @@ public final class JavaSources {
     /** Lets the rules for a mapper file's statements ask which rows their callers hold. */
     public void followLocks(
             Declarations declarations,
-            FenceChecker checker,
+            SqlChecker checker,
             LocalDate today,
             Map<String, List<SqlSource>> mapperSql,
             Set<String> unreliable) {
@@ -343,14 +329,13 @@ public final class JavaSources {
 
     /** Tells the analysis in which files {@code spring.jpa.open-in-view} is switched off. */
     public void disableOpenInView(Predicate<String> files) {
-        ConfiguredModule.disableOpenInView(index(), files);
+        module.disableOpenInView( files);
     }
 
     /** Tells the analysis what the modules that configure dynamic-datasource call their primary pools. */
     public void configureDynamicPools(List<List<String>> primary) {
         if (!primary.isEmpty()) {
-            ConfiguredModule.configureDynamicPools(
-                    index(), primary.stream().flatMap(List::stream).toList());
+            module.configureDynamicPools( primary.stream().flatMap(List::stream).toList());
         }
     }
 
@@ -427,8 +412,12 @@ public final class JavaSources {
             BiFunction<String, String, List<CallPaths.Entry>> jobs) {}
 
     /**
-     * The same, passing what is being done to {@code progress}.
+     * Checks all files together, and passes what is being done to {@code progress}.
      *
+     * @param declarations all tables that are declared, those of these files among them
+     * @param checker checks the SQL that is found; it may know a schema
+     * @param today the day on which allowances must still hold
+     * @param answering see {@link Surroundings}
      * @param statements the tables that the statements of mapper files leave to their callers to fence, by method
      * @param named the writes of other files; the result has those whose callers were followed
      * @param mapperSql the texts of those statements, by method
@@ -436,7 +425,7 @@ public final class JavaSources {
      */
     public Checked check(
             Declarations declarations,
-            FenceChecker checker,
+            SqlChecker checker,
             LocalDate today,
             Set<String> answering,
             Map<String, List<TableName>> statements,
@@ -510,7 +499,7 @@ public final class JavaSources {
     }
 
     private ProgramIndex index() {
-        return ConfiguredModule.index(module);
+        return module.index();
     }
 
     /** Returns the files that the last {@link #check} has found to be {@linkplain Focus self-contained}. */
@@ -544,7 +533,7 @@ public final class JavaSources {
      */
     public Optional<Function<Finding, Explained>> trial(
             List<Finding> before, Function<JavaSources, List<Finding>> check, ToIntBiFunction<String, Integer> lines) {
-        JavaSources assuming = new JavaSources(read, others, unreadable, ConfiguredModule.assumingAll(module), parser);
+        JavaSources assuming = new JavaSources(read, others, unreadable, module.assumingAll(), parser);
         assuming.focus = Trial.membersAtFault(index(), before)
                 .flatMap(members -> last.map(each -> each.focusOn(members)))
                 .orElse(Focus.NONE);

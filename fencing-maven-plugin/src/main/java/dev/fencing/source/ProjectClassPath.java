@@ -1,7 +1,7 @@
 package dev.fencing.source;
 
+import dev.fencing.code.resolve.ClasspathLookup;
 import com.sun.source.util.JavacTask;
-import dev.fencing.code.Outside;
 import dev.fencing.code.classpath.ClassPath;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.source.LibraryClasses.CompiledClass;
@@ -32,7 +32,7 @@ public final class ProjectClassPath implements AutoCloseable {
 
     private final List<Path> entries;
     private final List<String> entities = new ArrayList<>();
-    private Optional<Outside> lookup = Optional.empty();
+    private Optional<ClasspathLookup> lookup = Optional.empty();
     private Optional<LibraryClasses> files = Optional.empty();
 
     public ProjectClassPath(List<Path> entries) {
@@ -57,15 +57,15 @@ public final class ProjectClassPath implements AutoCloseable {
     }
 
     /** Returns the lookup. It knows nothing if there is no dependency, or if Maven runs on a JRE. */
-    Outside open() {
+    ClasspathLookup open() {
         lookup = lookup.or(() -> Optional.of(create()));
         return lookup.orElseThrow();
     }
 
-    private Outside create() {
+    private ClasspathLookup create() {
         JavaCompiler compiler = entries.isEmpty() ? null : ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
-            return Outside.unknown();
+            return ClasspathLookup.none();
         }
         StandardJavaFileManager manager =
                 compiler.getStandardFileManager(diagnostic -> {}, Locale.ROOT, StandardCharsets.UTF_8);

@@ -1,9 +1,8 @@
 package dev.fencing.source;
 
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.budget.Worklist;
-import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.Module;
-import dev.fencing.code.Outside;
 import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
@@ -75,7 +74,7 @@ public record SourceDeclarations(Declarations tables, List<String> unparsable, L
         Module module = Module.of(parsed, missing);
         // Indexing evaluates entity mappings too; only what the declarations use is of interest.
         missing.names.clear();
-        Declarations tables = TableDeclarations.in(ConfiguredModule.index(module));
+        Declarations tables = TableDeclarations.in(module.index());
         return new SourceDeclarations(tables, List.copyOf(unparsable), List.copyOf(missing.names));
     }
 
@@ -86,7 +85,7 @@ public record SourceDeclarations(Declarations tables, List<String> unparsable, L
     }
 
     /** An empty class path that records which constants were looked up. */
-    private static final class MissingConstants implements Outside {
+    private static final class MissingConstants implements ClasspathLookup {
 
         private final Set<String> names = new TreeSet<>();
 

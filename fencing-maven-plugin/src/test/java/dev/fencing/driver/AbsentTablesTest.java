@@ -100,11 +100,11 @@ final class AbsentTablesTest extends CheckedFolder {
     }
 
     private ModuleConfig module(String name, boolean lacksModules) {
-        return new ModuleConfig(name, config(name), "", Set.of(), Set.of(), Role.CHECKED, lacksModules, false);
+        return new ModuleConfig(name, config(name).build(), "", Set.of(), Set.of(), Role.CHECKED, lacksModules, false);
     }
 
-    private CheckConfig config(String module) {
-        return CheckConfig.in(folder.resolve(module)).withSources("src").withMigrations("db");
+    private TestConfig config(String module) {
+        return TestConfig.in(folder.resolve(module)).withSources("src").withMigrations("db");
     }
 
     private void writeJava(String module, String code) throws IOException {

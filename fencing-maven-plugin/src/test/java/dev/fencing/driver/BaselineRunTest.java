@@ -26,18 +26,18 @@ class BaselineRunTest extends CheckedFolder {
         write("db/a.sql", STALE + STALE);
         write("db/b.sql", STALE);
         write("db/m.xml", "<mapper namespace='m'><delete id='d'>DELETE FROM inventory</delete></mapper>");
-        BaselineRun.write(List.of(ModuleConfig.alone(config())), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(config().build())), line -> {});
     }
 
     @Test
     void pruningRemovesFixedFindingsAndAcceptsNoNewOne() throws IOException {
         write("db/a.sql", STALE + "TRUNCATE inventory;");
         Files.delete(folder.resolve("db/b.sql"));
-        assertThat(CheckRun.of(config()).stale()).hasSize(2);
+        assertThat(config().check().stale()).hasSize(2);
 
         assertThat(pruned(config())).containsExactly("db/a.sql 1", "db/m.xml 1");
         assertThat(findings(config())).containsExactly("db/a.sql:2:1 UnfencedWrite");
-        assertThat(CheckRun.of(config()).stale()).isEmpty();
+        assertThat(config().check().stale()).isEmpty();
     }
 
     @Test
@@ -45,11 +45,11 @@ class BaselineRunTest extends CheckedFolder {
         write("db/b.sql", "");
         List<String> before = entries();
 
-        for (CheckConfig partial : List.of(
+        for (TestConfig partial : List.of(
                 config().withMigrations("db/a.sql"), excludes("db/b.sql"), severities("MissingEpochPredicate:off"))) {
-            assertThat(CheckRun.of(partial).stale()).isEmpty();
+            assertThat(partial.check().stale()).isEmpty();
             assertThat(pruned(partial)).isEqualTo(before);
-            BaselineRun.write(List.of(ModuleConfig.alone(partial)), line -> {});
+            BaselineRun.write(List.of(ModuleConfig.alone(partial.build())), line -> {});
             assertThat(entries()).isEqualTo(before);
         }
     }
@@ -70,7 +70,7 @@ class BaselineRunTest extends CheckedFolder {
     @Test
     void anEntryOfAFileThatWasNotReadDoesNotMoveToACopy() throws IOException {
         write("more/c.sql", STALE);
-        CheckConfig partial = config().withMigrations("more");
+        TestConfig partial = config().withMigrations("more");
 
         assertThat(pruned(partial)).containsExactly("db/a.sql 2", "db/b.sql 1", "db/m.xml 1");
         assertThat(findings(partial)).hasSize(1);
@@ -88,12 +88,12 @@ class BaselineRunTest extends CheckedFolder {
       "fingerprint": "e8200e302f8d813934b438813f3a7e8b"}]}
     """);
 
-        assertThat(ConsoleReport.of(CheckRun.of(config())))
+        assertThat(ConsoleReport.of(config().check()))
                 .anyMatch(each -> each.text().contains("in an old format"));
 
         assertThat(pruned(config())).containsExactly("db/b.sql 1");
-        assertThat(CheckRun.of(config()).outdated().entries()).isEmpty();
-        assertThat(CheckRun.of(config()).baselined()).hasSize(1);
+        assertThat(config().check().outdated().entries()).isEmpty();
+        assertThat(config().check().baselined()).hasSize(1);
     }
 
     @Test
@@ -107,7 +107,7 @@ class BaselineRunTest extends CheckedFolder {
                     "db/a.sql",
                     spellings.stream().map(each -> STALE.replace(" = 0", each)).collect(Collectors.joining()));
             Files.delete(file);
-            BaselineRun.write(List.of(ModuleConfig.alone(config())), line -> {});
+            BaselineRun.write(List.of(ModuleConfig.alone(config().build())), line -> {});
             baselines.add(Files.readString(file));
             assertThat(pruned(config())).contains("db/a.sql 5");
             baselines.add(Files.readString(file));
@@ -123,8 +123,8 @@ class BaselineRunTest extends CheckedFolder {
         assertThatThrownBy(() -> pruned(config())).hasMessageContaining("no fencing-baseline.json to prune");
     }
 
-    private List<String> pruned(CheckConfig... modules) {
-        BaselineRun.prune(Stream.of(modules).map(ModuleConfig::alone).toList(), line -> {});
+    private List<String> pruned(TestConfig... modules) {
+        BaselineRun.prune(Stream.of(modules).map(TestConfig::build).map(ModuleConfig::alone).toList(), line -> {});
         return entries();
     }
 

@@ -186,7 +186,7 @@ class BrokenGuardsTest extends MigratedProject {
     }
 
     private List<ReportedFinding> broken() {
-        return CheckRun.of(project()).findings().stream()
+        return project().check().findings().stream()
                 .filter(finding -> finding.rule() == Rule.BrokenGuard)
                 .toList();
     }

@@ -42,7 +42,7 @@ final class BuildProductsTest extends CheckedFolder {
         write("classes/logback.xml", "<configuration/>");
         ResourceDirectory resources =
                 new ResourceDirectory(folder.resolve("resources"), "db", List.of(), List.of(), Optional.empty());
-        CheckConfig config = config().withProject(
+        TestConfig config = config().withProject(
                         new Project(
                                 folder,
                                 List.of(resources),
@@ -53,9 +53,9 @@ final class BuildProductsTest extends CheckedFolder {
                                 List.of(folder.resolve("classes")),
                                 false),
                         List.of());
-        Report report = CheckRun.of(config);
+        Report report = config.check();
 
-        assertThat(UncheckedOutput.warning(config, report).orElseThrow())
+        assertThat(UncheckedOutput.warning(config.build(), report).orElseThrow())
                 .contains(
                         "V2__deleted.sql",
                         "V3__other.suffix",
@@ -64,14 +64,14 @@ final class BuildProductsTest extends CheckedFolder {
                         "Stock.xml",
                         "mvn clean")
                 .doesNotContain("db/V1__kept", "copied", "notes", "logback");
-        assertThat(UncheckedOutput.warning(config.withControls(Controls.parse(List.of(), List.of("classes"))), report))
+        assertThat(UncheckedOutput.warning(config.withControls(Controls.parse(List.of(), List.of("classes"))).build(), report))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {61, 80, 0xFFFF_003D, 0xFFFF_0050})
     void aLibraryOfAnyJavaIsRead(int version) throws IOException {
-        CheckConfig config = withLibrary(content -> content.putInt(4, version));
+        TestConfig config = withLibrary(content -> content.putInt(4, version));
 
         assertThat(findings(config)).singleElement().asString().endsWith(" UnfencedWrite");
         assertThat(notes(config)).noneMatch(note -> note.contains("library.jar"));
@@ -80,7 +80,7 @@ final class BuildProductsTest extends CheckedFolder {
     @Test
     void aLibraryInAnUnknownFormatIsNamed() throws IOException {
         // The first constant gets a tag that no Java has yet.
-        CheckConfig config = withLibrary(content -> content.putInt(4, 80).put(10, (byte) 99));
+        TestConfig config = withLibrary(content -> content.putInt(4, 80).put(10, (byte) 99));
 
         assertThat(notes(config)).anyMatch(note -> note.contains("library.jar") && note.contains("newer JDK"));
     }
@@ -88,8 +88,8 @@ final class BuildProductsTest extends CheckedFolder {
     @Test
     void theConfiguredBaselineIsNoInput() throws IOException {
         write("db/clear.sql", STALE);
-        CheckConfig config = config().withBaseline("db/../db/accepted.json");
-        BaselineRun.write(List.of(ModuleConfig.alone(config)), line -> {});
+        TestConfig config = config().withBaseline("db/../db/accepted.json");
+        BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
         assertThat(findings(config)).isEmpty();
 
         Files.copy(folder.resolve("db/accepted.json"), folder.resolve("db/queries.json"));
@@ -111,7 +111,7 @@ final class BuildProductsTest extends CheckedFolder {
                                 library.toString(),
                                 folder.resolve("Timeouts.java").toString()))
                 .isZero();
-        CheckConfig config = sources().withDeclaring(new TableIndexes(List.of(), List.of(library)));
+        TestConfig config = sources().withDeclaring(new TableIndexes(List.of(), List.of(library)));
         String source = """
         import dev.fencing.annotations.*;
         import jakarta.persistence.*;
@@ -131,7 +131,7 @@ final class BuildProductsTest extends CheckedFolder {
         assertThat(findings(config)).isEmpty();
     }
 
-    private CheckConfig withLibrary(Consumer<ByteBuffer> change) throws IOException {
+    private TestConfig withLibrary(Consumer<ByteBuffer> change) throws IOException {
         write("Names.java", "package store; public class Names { public static final String TABLE = \"inventory\"; }");
         write(
                 "src/Job.java",

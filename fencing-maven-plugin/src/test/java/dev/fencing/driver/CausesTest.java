@@ -114,7 +114,7 @@ final class CausesTest extends CheckedFolder {
                         + IntStream.range(0, 9)
                                 .mapToObj(i -> "\nvoid m" + i + "() { m" + (i + 1) + "(); }")
                                 .collect(Collectors.joining()));
-        Report report = CheckRun.of(parcels());
+        Report report = parcels().check();
 
         assertThat(report.findings().get(0).finding().message())
                 .contains(
@@ -152,12 +152,12 @@ final class CausesTest extends CheckedFolder {
     }
 
     private List<Finding> found() {
-        return CheckRun.of(parcels()).findings().stream()
+        return parcels().check().findings().stream()
                 .map(ReportedFinding::finding)
                 .toList();
     }
 
-    private CheckConfig parcels() {
+    private TestConfig parcels() {
         return sources().withTables("parcel:-:TRANSACTION", "");
     }
 }

@@ -32,7 +32,7 @@ class CheckRunTest extends CheckedFolder {
     @Test
     void aClaimInOneFileMakesADeleteInAnotherAReset() throws IOException {
         write("db/release.sql", "DELETE FROM locks WHERE k = :k AND epoch = :epoch;");
-        CheckConfig locks = config().withTables("", "locks:epoch:-:-:ends");
+        TestConfig locks = config().withTables("", "locks:epoch:-:-:ends");
         assertThat(findings(locks)).isEmpty();
 
         write("db/take.sql", "INSERT INTO locks (k, epoch, ends) VALUES (:k, 1, :until);");
@@ -76,7 +76,7 @@ class CheckRunTest extends CheckedFolder {
                 </mapper>
                 """);
 
-        assertThat(CheckRun.of(config()).findings())
+        assertThat(config().check().findings())
                 .extracting(f -> f.rule().id() + ": " + f.finding().remedy().orElseThrow())
                 .containsExactly("EpochReset: To stamp the row, store #{epoch} and require writer_epoch &lt; #{epoch}"
                         + " outside any <if> or <choose>. To reset epochs, set the claim counter too.");
@@ -85,7 +85,7 @@ class CheckRunTest extends CheckedFolder {
     @Test
     void aBaselineSuppressesItsFindings() throws IOException {
         write("db/repair.sql", STALE);
-        BaselineRun.write(List.of(ModuleConfig.alone(config())), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(config().build())), line -> {});
         write("db/repair.sql", "\n\n" + STALE);
 
         assertThat(findings(config())).isEmpty();
@@ -142,7 +142,7 @@ class CheckRunTest extends CheckedFolder {
         write("db/m.xml", "<mapper namespace='m'><delete id='d'>DELETE FROM stock</delete>");
         write("src/Stock.java", "class Stock {\n  void clear( {\n}");
 
-        Coverage coverage = CheckRun.of(both()).coverage();
+        Coverage coverage = both().check().coverage();
 
         assertThat(coverage.unreadable()).isEqualTo(2);
         assertThat(coverage.count(Coverage.Kind.MAPPER)).isZero();
@@ -213,7 +213,7 @@ class CheckRunTest extends CheckedFolder {
                 }
                 """);
 
-        Report report = CheckRun.of(sources());
+        Report report = sources().check();
 
         assertThat(report.findings()).isEmpty();
         assertThat(report.writes()).isEqualTo(Map.of(WriteStatus.ALLOWED, 2L));
@@ -223,7 +223,7 @@ class CheckRunTest extends CheckedFolder {
     void aWriteToOneOfSeveralTablesCountsOnce() throws IOException {
         write("db/repair.sql", "DELETE FROM ${table};");
 
-        Report report = CheckRun.of(config().withTables("inventory,report_line", "jobs"));
+        Report report = config().withTables("inventory,report_line", "jobs").check();
 
         assertThat(report.sites()).hasSize(3);
         assertThat(report.writes()).isEqualTo(Map.of(WriteStatus.UNVERIFIED, 1L));
@@ -249,7 +249,7 @@ class CheckRunTest extends CheckedFolder {
     @Test
     void theFailureMessageDoesNotCountWarnings() throws IOException {
         write("db/repair.sql", STALE + "-- fencing:allow inventory because it was not fenced once\n" + FENCED);
-        Report report = CheckRun.of(config());
+        Report report = config().check();
 
         assertThat(FailOn.ERROR.verdict(report)).isEqualTo("1 error (1 MissingEpochPredicate)");
         assertThat(FailOn.WARNING.verdict(report)).isEqualTo("2 findings (1 MissingEpochPredicate, 1 UnusedAllowance)");
@@ -261,7 +261,7 @@ class CheckRunTest extends CheckedFolder {
         for (String content : List.of("\0 one", "\0 two")) {
             write("db/a.sql.gz", content);
             write("db/b.sql", content);
-            CheckRun.of(config())
+            config().check()
                     .findings()
                     .forEach(finding -> fingerprints.add(finding.fingerprint().current()));
         }

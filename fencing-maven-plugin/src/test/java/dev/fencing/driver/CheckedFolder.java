@@ -18,38 +18,38 @@ abstract class CheckedFolder {
     @TempDir
     Path folder;
 
-    static void assertOneSentence(CheckConfig config, String about) {
-        assertThatThrownBy(() -> CheckRun.of(config))
+    static void assertOneSentence(TestConfig config, String about) {
+        assertThatThrownBy(() -> config.check())
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(about)
                 .hasMessageNotContaining("\n")
                 .hasMessageEndingWith(".");
     }
 
-    static List<String> notes(CheckConfig config) {
-        return CheckRun.of(config).coverage().notes();
+    static List<String> notes(TestConfig config) {
+        return config.check().coverage().notes();
     }
 
-    CheckConfig config() {
-        return CheckConfig.in(folder).withTables("inventory", "").withMigrations("db");
+    TestConfig config() {
+        return TestConfig.in(folder).withTables("inventory", "").withMigrations("db");
     }
 
-    CheckConfig sources() {
-        return CheckConfig.in(folder).withTables("inventory", "").withSources("src");
+    TestConfig sources() {
+        return TestConfig.in(folder).withTables("inventory", "").withSources("src");
     }
 
-    CheckConfig both() {
+    TestConfig both() {
         return sources().withMigrations("db");
     }
 
-    static List<String> remedies(CheckConfig config) {
-        return CheckRun.of(config).findings().stream()
+    static List<String> remedies(TestConfig config) {
+        return config.check().findings().stream()
                 .flatMap(f -> f.finding().remedy().stream())
                 .toList();
     }
 
-    static List<String> findings(CheckConfig config) {
-        return CheckRun.of(config).findings().stream()
+    static List<String> findings(TestConfig config) {
+        return config.check().findings().stream()
                 .map(f -> f.place() + " " + f.rule().id())
                 .toList();
     }
@@ -59,11 +59,11 @@ abstract class CheckedFolder {
         Files.writeString(folder.resolve(path), text);
     }
 
-    CheckConfig severities(String... entries) {
+    TestConfig severities(String... entries) {
         return config().withControls(Controls.parse(List.of(entries), List.of()));
     }
 
-    CheckConfig excludes(String... patterns) {
+    TestConfig excludes(String... patterns) {
         return config().withControls(Controls.parse(List.of(), List.of(patterns)));
     }
 }

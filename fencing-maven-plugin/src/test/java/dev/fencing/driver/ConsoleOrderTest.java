@@ -39,7 +39,7 @@ class ConsoleOrderTest extends MigratedProject {
         write("src/main/java/Timer.java", JOB);
         resource("db/migration/V1__init.sql", CREATE + "-- fencing:allow account because nothing runs yet\nSELECT 1;");
         resource("db/migration/V2__fill.sql", "UPDATE account SET balance = 0;");
-        Report report = CheckRun.of(project());
+        Report report = project().check();
 
         assertThat(console(report))
                 .containsSubsequence(
@@ -59,7 +59,7 @@ class ConsoleOrderTest extends MigratedProject {
         tables = "account:-:TRANSACTION,stock";
         resource("db/migration/V1__init.sql", CREATE + "CREATE TABLE stock (sku INT);");
 
-        assertThat(console(CheckRun.of(project())))
+        assertThat(console(project().check()))
                 .containsSubsequence("[UnfencedWrite]", "[EpochColumnMissing]")
                 .doesNotContain("fencing:baseline");
     }
@@ -76,7 +76,7 @@ class ConsoleOrderTest extends MigratedProject {
     }""");
         tables = "account:-:TRANSACTION";
 
-        assertThat(console(CheckRun.of(project())))
+        assertThat(console(project().check()))
                 .contains("error: [UnfencedWrite]")
                 .doesNotContain("fencing:baseline");
     }

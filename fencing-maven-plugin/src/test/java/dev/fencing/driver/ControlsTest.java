@@ -27,8 +27,8 @@ class ControlsTest extends CheckedFolder {
     void aSeverityDecidesWhetherTheBuildFails() throws IOException {
         write("db/a.sql", STALE + "-- fencing:allow inventory because it once was needed\n" + FENCED);
 
-        Report lowered = CheckRun.of(severities("MissingEpochPredicate:warning"));
-        Report raised = CheckRun.of(severities("MissingEpochPredicate:off", "UnusedAllowance=ERROR"));
+        Report lowered = severities("MissingEpochPredicate:warning").check();
+        Report raised = severities("MissingEpochPredicate:off", "UnusedAllowance=ERROR").check();
 
         assertThat(lowered.warnings()).isEqualTo(2);
         assertThat(FailOn.ERROR.fails(lowered)).isFalse();
@@ -56,7 +56,7 @@ class ControlsTest extends CheckedFolder {
         write("db/seed/data.sql", STALE);
         write("db/seeds.sql", STALE);
 
-        Report report = CheckRun.of(excludes(pattern));
+        Report report = excludes(pattern).check();
 
         assertThat(findings(excludes(pattern))).containsExactly("db/seeds.sql:1:1 MissingEpochPredicate");
         assertThat(report.coverage().scanned()).isEqualTo("1 SQL script");
@@ -105,7 +105,7 @@ class ControlsTest extends CheckedFolder {
 
         System.setProperty("fencing.statistics", statistics.toString());
         try {
-            CheckRun.of(excludes("db/Skipped.java"));
+            excludes("db/Skipped.java").check();
         } finally {
             System.clearProperty("fencing.statistics");
         }

@@ -35,7 +35,7 @@ class DeclaredWritersTest {
                 </mapper>
                 """.formatted("SELECT 1 FROM jobs WHERE id = #{job} AND lease_epoch = #{epoch}"));
 
-        Report report = CheckRun.of(config());
+        Report report = config().check();
 
         assertThat(sites(report))
                 .containsExactlyInAnyOrder(
@@ -65,7 +65,7 @@ class DeclaredWritersTest {
                 }
                 """);
 
-        assertThat(sites(CheckRun.of(config())))
+        assertThat(sites(config().check()))
                 .containsExactlyInAnyOrder(
                         "inventory VIOLATING MutableFencedEntity",
                         "ledger ALLOWED Not a job: the form",
@@ -78,7 +78,7 @@ class DeclaredWritersTest {
     void declarationsMustAgreeOnTheFence() throws IOException {
         write("java/Ledger.java", "@dev.fencing.annotations.FencedTable class Ledger {}");
 
-        assertThatThrownBy(() -> CheckRun.of(config()))
+        assertThatThrownBy(() -> config().check())
                 .hasMessageContaining("the fence TRANSACTION and once with EPOCH");
     }
 
@@ -92,8 +92,8 @@ class DeclaredWritersTest {
                 .contains("ON \"shop\".\"Item\"", "NEW.\"Epoch\"");
     }
 
-    private CheckConfig config() {
-        return CheckConfig.in(folder)
+    private TestConfig config() {
+        return TestConfig.in(folder)
                 .withTables("inventory,ledger:-:TRANSACTION", "jobs")
                 .withMigrations("src");
     }

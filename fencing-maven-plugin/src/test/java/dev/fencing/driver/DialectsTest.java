@@ -46,10 +46,10 @@ final class DialectsTest extends CheckedFolder {
     void theReportSaysHowAFileWasRead(String drivers, String file, String sql, String how) throws IOException {
         write("db/" + file, sql);
 
-        assertThat(CheckRun.of(with(drivers, config())).coverage().inputs())
+        assertThat(with(drivers, config()).check().coverage().inputs())
                 .extracting(Coverage.Input::line)
                 .containsExactly("db/" + file + "\tanalysed\t" + how);
-        assertThat(CheckRun.of(with(drivers, config().withDialect("sqlite")))
+        assertThat(with(drivers, config().withDialect("sqlite")).check()
                         .coverage()
                         .inputs())
                 .extracting(Coverage.Input::reason)
@@ -255,7 +255,7 @@ final class DialectsTest extends CheckedFolder {
         write("db/a.sql", "SELECT 1");
         String drivers = String.join(" ", Drivers.among(Stream.of("h2-2.3.232.jar", jar)));
 
-        assertThat(CheckRun.of(with(drivers, config())).coverage().inputs())
+        assertThat(with(drivers, config()).check().coverage().inputs())
                 .extracting(Coverage.Input::reason)
                 .containsExactly("as " + database + ", from the driver");
     }
@@ -311,8 +311,8 @@ final class DialectsTest extends CheckedFolder {
                 write(name.endsWith(".json") ? name : "db/" + name, Files.readString(file));
             }
         }
-        CheckConfig config = with(drivers, config().withBaseline("baseline.json"));
-        Report report = CheckRun.of(config);
+        TestConfig config = with(drivers, config().withBaseline("baseline.json"));
+        Report report = config.check();
 
         assertThat(report.findings()).isEmpty();
         assertThat(report.baselined()).hasSize(7);
@@ -321,7 +321,7 @@ final class DialectsTest extends CheckedFolder {
         assertThat(findings(config)).isNotEmpty();
     }
 
-    private static CheckConfig with(String drivers, CheckConfig config) {
+    private static TestConfig with(String drivers, TestConfig config) {
         List<String> databases = drivers.equals("none") ? List.of() : List.of(drivers.split(" ", -1));
         return config.withDeclaring(new TableIndexes(List.of(), List.of(), Declarations.none(), List.of(), databases));
     }

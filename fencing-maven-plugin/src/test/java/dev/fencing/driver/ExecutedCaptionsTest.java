@@ -68,6 +68,6 @@ final class ExecutedCaptionsTest extends CheckedFolder {
                 }
                 %s
                 """.formatted(use.replace("SQL", sql), file.equals("Timer") ? texts : ""));
-        return CheckRun.of(sources().withTables("parcel:-:TRANSACTION", ""));
+        return sources().withTables("parcel:-:TRANSACTION", "").check();
     }
 }

@@ -88,8 +88,7 @@ final class FingerprintsTest {
         Files.writeString(
                 folder.resolve(example.file()),
                 example.text().replace("ONE", value).replace("MORE", more));
-        return CheckRun.of(
-                CheckConfig.in(folder).withTables("inventory:writer_epoch", "").withMigrations("."));
+        return TestConfig.in(folder).withTables("inventory:writer_epoch", "").withMigrations(".").check();
     }
 
     private static Case mapper(String file, String body, String fragment) {

@@ -23,7 +23,7 @@ final class FirstGuardsTest extends MigratedProject {
                 "class Job { @dev.fencing.annotations.FencedJob(value = \"job\", transactions = dev.fencing.annotations.FencedJob.Transactions.ONE) public void run() {} }");
 
         assertThat(printed(MigrationRun.of(
-                        List.of(new BuildModule(project(), () -> drivers(driver))),
+                        List.of(new BuildModule(project().build(), () -> drivers(driver))),
                         MigrationOptions.of("none", null, null),
                         NOW)))
                 .contains("Wrote")

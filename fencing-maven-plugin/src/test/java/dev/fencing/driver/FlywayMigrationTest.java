@@ -156,7 +156,7 @@ class FlywayMigrationTest extends MigratedProject {
                 List.of(new Library("org.postgresql", "postgresql", false)));
 
         MigrationRun.Result result =
-                MigrationRun.of(List.of(new BuildModule(project(), () -> flyway)), MigrationOptions.NONE, NOW);
+                MigrationRun.of(List.of(new BuildModule(project().build(), () -> flyway)), MigrationOptions.NONE, NOW);
 
         assertThat(written(result)).containsExactly("db/migration/V2__fencing.sql");
         assertThat(result.steps()).singleElement().asString().startsWith("No migration creates account.");
@@ -171,7 +171,7 @@ class FlywayMigrationTest extends MigratedProject {
 
         List<Path> written = MigrationRun.of(
                         Stream.of("", "bank", "shop", "mail")
-                                .map(name -> new BuildModule(module(name), () -> drivers("h2")))
+                                .map(name -> new BuildModule(module(name).build(), () -> drivers("h2")))
                                 .toList(),
                         MigrationOptions.NONE,
                         NOW)

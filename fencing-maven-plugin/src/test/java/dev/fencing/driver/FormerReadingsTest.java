@@ -31,7 +31,7 @@ final class FormerReadingsTest extends CheckedFolder {
     @ParameterizedTest
     @MethodSource("releases")
     void theSameWritesAreAccepted(String release) throws IOException {
-        Report report = CheckRun.of(project(release));
+        Report report = project(release).check();
 
         assertThat(report.findings()).isEmpty();
         assertThat(report.baselined()).hasSize(8);
@@ -40,7 +40,7 @@ final class FormerReadingsTest extends CheckedFolder {
     @ParameterizedTest
     @MethodSource("releases")
     void aChangedStatementIsNew(String release) throws IOException {
-        CheckConfig config = project(release);
+        TestConfig config = project(release);
         for (String file : List.of("escape.sql", "long.sql", "data.sql", "changelog.sql")) {
             write("db/" + file, read(file).replace("yeast'", "flour'").replace("nail", "screw"));
         }
@@ -52,7 +52,7 @@ final class FormerReadingsTest extends CheckedFolder {
     @ParameterizedTest
     @MethodSource("releases")
     void aCopyIsNew(String release) throws IOException {
-        CheckConfig config = project(release);
+        TestConfig config = project(release);
         write("db/remark.sql", "DELETE FROM inventory WHERE quantity = 0;\n" + read("remark.sql"));
         write("db/copy.sql", read("escape.sql"));
 
@@ -63,13 +63,13 @@ final class FormerReadingsTest extends CheckedFolder {
     @ParameterizedTest
     @MethodSource("releases")
     void aWriteThatTheReleaseCouldNotSeeIsNew(String release) throws IOException {
-        CheckConfig config = project(release);
+        TestConfig config = project(release);
         write("db/rule.sql", "SELECT 'it\\'s'; TRUNCATE inventory; SELECT 'it\\'s';\n" + read("rule.sql"));
 
         assertThat(findings(config)).singleElement().asString().startsWith("db/rule.sql:1:");
     }
 
-    private CheckConfig project(String release) throws IOException {
+    private TestConfig project(String release) throws IOException {
         try (Stream<Path> files = Files.list(STORED.resolve("db"))) {
             for (Path file : files.toList()) {
                 write("db/" + file.getFileName(), Files.readString(file));
@@ -91,8 +91,8 @@ final class FormerReadingsTest extends CheckedFolder {
         return Files.readString(folder.resolve("db/" + file));
     }
 
-    private static List<String> files(CheckConfig config) {
-        return CheckRun.of(config).findings().stream()
+    private static List<String> files(TestConfig config) {
+        return config.check().findings().stream()
                 .map(each -> each.place().path())
                 .toList();
     }

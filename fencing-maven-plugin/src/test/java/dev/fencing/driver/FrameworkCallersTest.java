@@ -73,7 +73,7 @@ final class FrameworkCallersTest {
 
     private List<String> messages(String code) throws IOException {
         Files.writeString(Files.createDirectory(folder.resolve("app")).resolve("Store.java"), STORE + code);
-        return CheckRun.of(CheckConfig.in(folder).withSources("app")).findings().stream()
+        return TestConfig.in(folder).withSources("app").check().findings().stream()
                 .map(each -> each.finding().message())
                 .toList();
     }

@@ -253,8 +253,8 @@ final class GeneratedMetamodelsTest extends MigratedProject {
         write("app/" + GENERATED + "Dao.java", HEADER + DAO);
 
         Optional<String> warning = warning(List.of(
-                new ModuleConfig("model", project(), "", Set.of(), Set.of(), Role.CHECKED),
-                new ModuleConfig("app", module("app"), "", Set.of("model"), Set.of(), Role.CHECKED)));
+                new ModuleConfig("model", project().build(), "", Set.of(), Set.of(), Role.CHECKED),
+                new ModuleConfig("app", module("app").build(), "", Set.of("model"), Set.of(), Role.CHECKED)));
 
         assertThat(warning.orElseThrow()).contains("Dao.java", "[UnfencedWrite]");
         assertThat(analyses).isOne();
@@ -269,7 +269,7 @@ final class GeneratedMetamodelsTest extends MigratedProject {
     }
 
     private Optional<String> warning() {
-        return warning(List.of(ModuleConfig.alone(project())));
+        return warning(List.of(ModuleConfig.alone(project().build())));
     }
 
     private Optional<String> warning(List<ModuleConfig> modules) {

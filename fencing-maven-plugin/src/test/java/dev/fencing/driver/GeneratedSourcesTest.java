@@ -71,10 +71,10 @@ final class GeneratedSourcesTest extends MigratedProject {
         assertThat(warning(project())).isEmpty();
     }
 
-    private Optional<String> warning(CheckConfig config) {
-        ModuleConfig module = ModuleConfig.alone(config);
+    private Optional<String> warning(TestConfig config) {
+        ModuleConfig module = ModuleConfig.alone(config.build());
         GeneratedSources generated =
-                GeneratedSources.of(module, List.of(folder.resolve(GENERATED)), CheckRun.of(config));
+                GeneratedSources.of(module, List.of(folder.resolve(GENERATED)), config.check());
         return GeneratedSources.warning(List.of(generated), () -> List.of(module), line -> {});
     }
 }

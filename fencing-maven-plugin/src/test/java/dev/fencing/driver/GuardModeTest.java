@@ -219,11 +219,11 @@ final class GuardModeTest extends MigratedProject {
 
     private MigrationRun.Result run(String driver, @Nullable String mode, @Nullable String only) {
         return MigrationRun.of(
-                List.of(new BuildModule(project(), () -> drivers(driver))), MigrationOptions.of(mode, only, null), NOW);
+                List.of(new BuildModule(project().build(), () -> drivers(driver))), MigrationOptions.of(mode, only, null), NOW);
     }
 
     private List<String> observed() {
-        return CheckRun.of(project()).coverage().guards().observed();
+        return project().check().coverage().guards().observed();
     }
 
     private static String printed(MigrationRun.Result result) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GuardRunTest {
 
-    private static final CheckConfig HERE = CheckConfig.in(Path.of("."));
+    private static final TestConfig HERE = TestConfig.in(Path.of("."));
 
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mysql", "MariaDB", "h2"})
@@ -39,7 +39,7 @@ class GuardRunTest {
 
     @Test
     void theDialectIsThatOfTheProductionDriver() {
-        CheckConfig config = HERE.withTables("inventory", "");
+        TestConfig config = HERE.withTables("inventory", "");
 
         assertThat(MigratedProject.guards(config, "h2", "postgresql").install()).contains("on PostgreSQL");
         assertThatThrownBy(() -> MigratedProject.guards(config, "mysql-connector-j", "postgresql"))

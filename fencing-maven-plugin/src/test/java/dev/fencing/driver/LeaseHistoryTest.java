@@ -42,7 +42,7 @@ class LeaseHistoryTest extends MigratedProject {
         assertThat(files()).containsExactly("V2__fill.sql");
 
         migrate("postgresql");
-        Report report = CheckRun.of(project());
+        Report report = project().check();
         assertThat(report.findings()).isEmpty();
         assertThat(report.writes()).containsOnlyKeys(WriteStatus.OLD);
 
@@ -94,7 +94,7 @@ class LeaseHistoryTest extends MigratedProject {
         baseline();
         resource("db/migration/V5__leases.sql", LEASES);
 
-        assertThat(ConsoleReport.of(CheckRun.of(project()))).allMatch(each -> each.level() == ConsoleReport.Level.INFO);
+        assertThat(ConsoleReport.of(project().check())).allMatch(each -> each.level() == ConsoleReport.Level.INFO);
 
         resource("db/migration/V6__again.sql", WRITE);
         assertThat(files()).containsExactly("V6__again.sql");
@@ -124,7 +124,7 @@ class LeaseHistoryTest extends MigratedProject {
         assertThat(files()).isEmpty();
 
         resource("db/changes/1-account.sql", old + "--changeset ann:3\n" + WRITE);
-        assertThat(CheckRun.of(project()).errors()).isOne();
+        assertThat(project().check().errors()).isOne();
     }
 
     @Test
@@ -165,11 +165,11 @@ class LeaseHistoryTest extends MigratedProject {
     }
 
     private void baseline() {
-        BaselineRun.write(List.of(ModuleConfig.alone(project())), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(project().build())), line -> {});
     }
 
     private List<String> files() {
-        return CheckRun.of(project()).findings().stream()
+        return project().check().findings().stream()
                 .map(each -> each.finding().path().replaceFirst(".*/", ""))
                 .toList();
     }

@@ -47,7 +47,7 @@ final class MapperCallersTest {
 
     @Test
     void onlyTheUnfencedCallersAreReported() {
-        assertUnfencedCallers(CheckRun.of(config().withMigrations("dao", "jobs")));
+        assertUnfencedCallers(config().withMigrations("dao", "jobs").check());
     }
 
     @Test
@@ -55,10 +55,10 @@ final class MapperCallersTest {
         for (Role role : Role.values()) {
             BuildRun run = BuildRun.of(
                     List.of(
-                            new ModuleConfig("dao", config().withMigrations("dao"), "", Set.of(), Set.of(), role),
+                            new ModuleConfig("dao", config().withMigrations("dao").build(), "", Set.of(), Set.of(), role),
                             new ModuleConfig(
                                     "jobs",
-                                    config().withMigrations("jobs"),
+                                    config().withMigrations("jobs").build(),
                                     "",
                                     Set.of("dao"),
                                     Set.of(),
@@ -73,7 +73,7 @@ final class MapperCallersTest {
 
     @Test
     void theHtmlReportListsTheEntryPointsWithTheUnfencedOnesFirst() {
-        String page = HtmlReport.of(CheckRun.of(config().withMigrations("dao", "jobs")), "depot");
+        String page = HtmlReport.of(config().withMigrations("dao", "jobs").check(), "depot");
 
         assertThat(page.substring(page.indexOf("<h2 id=\"entry-points\">"), page.indexOf("<h2 id=\"writes\">")))
                 .containsSubsequence(
@@ -95,8 +95,8 @@ final class MapperCallersTest {
                 .containsExactly(UNFENCED + ": Jobs.nightly -> Parcels.close.", UNFENCED + ".");
     }
 
-    private CheckConfig config() {
-        return CheckConfig.in(folder).withTables("parcel:-:TRANSACTION", "");
+    private TestConfig config() {
+        return TestConfig.in(folder).withTables("parcel:-:TRANSACTION", "");
     }
 
     private void write(String name, String text) throws IOException {

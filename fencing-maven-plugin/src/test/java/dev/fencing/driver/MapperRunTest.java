@@ -60,7 +60,7 @@ class MapperRunTest extends CheckedFolder {
                 }
                 """);
 
-        assertThat(CheckRun.of(both()).findings())
+        assertThat(both().check().findings())
                 .extracting(found -> found.finding().remedy().orElse(""))
                 .containsExactly(
                         "delete from Stock s where s.id = 1 AND s.writerEpoch < :epoch",
@@ -220,7 +220,7 @@ class MapperRunTest extends CheckedFolder {
                 </mapper>
                 """);
 
-        Report report = CheckRun.of(config());
+        Report report = config().check();
 
         assertThat(report.findings())
                 .extracting(f -> f.rule().id())
@@ -311,7 +311,7 @@ class MapperRunTest extends CheckedFolder {
                 </mapper>
                 """);
 
-        assertThat(CheckRun.of(config()).findings())
+        assertThat(config().check().findings())
                 .singleElement()
                 .satisfies(found -> assertThat(found.finding().remedy())
                         .hasValueSatisfying(remedy -> assertThat(remedy).contains("writer_epoch &lt; ")));

@@ -41,21 +41,21 @@ abstract class MigratedProject extends CheckedFolder {
     }
 
     /** Returns the guards of a build with one module. */
-    static GuardScript guards(CheckConfig config, String... drivers) {
-        return GuardRun.of(List.of(new BuildModule(config, () -> drivers(drivers))), GuardMode.ENFORCE)
+    static GuardScript guards(TestConfig config, String... drivers) {
+        return GuardRun.of(List.of(new BuildModule(config.build(), () -> drivers(drivers))), GuardMode.ENFORCE)
                 .get(0);
     }
 
-    CheckConfig project() {
+    TestConfig project() {
         return module("");
     }
 
-    CheckConfig module(String name) {
+    TestConfig module(String name) {
         Path base = folder.resolve(name);
         ResourceDirectory resources =
                 new ResourceDirectory(base.resolve(RESOURCES), "", List.of(), List.of(), Optional.empty());
         Path java = base.resolve("src/main/java");
-        return CheckConfig.in(folder)
+        return TestConfig.in(folder)
                 .withTables(tables, "")
                 .withDialect(dialect)
                 .withProject(
@@ -72,7 +72,7 @@ abstract class MigratedProject extends CheckedFolder {
     }
 
     MigrationRun.Result migrate(String... drivers) {
-        return MigrationRun.of(List.of(new BuildModule(project(), () -> drivers(drivers))), MigrationOptions.NONE, NOW);
+        return MigrationRun.of(List.of(new BuildModule(project().build(), () -> drivers(drivers))), MigrationOptions.NONE, NOW);
     }
 
     /** Returns the new files, relative to the resources. */

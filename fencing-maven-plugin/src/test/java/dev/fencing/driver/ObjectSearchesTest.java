@@ -52,8 +52,8 @@ final class ObjectSearchesTest {
 
         BuildRun run = BuildRun.of(
                 List.of(
-                        new ModuleConfig("core", config("core"), "", Set.of(), Set.of(), role),
-                        new ModuleConfig("jobs", config("jobs"), "", Set.of("core"), Set.of(), Role.CHECKED)),
+                        new ModuleConfig("core", config("core").build(), "", Set.of(), Set.of(), role),
+                        new ModuleConfig("jobs", config("jobs").build(), "", Set.of("core"), Set.of(), Role.CHECKED)),
                 line -> {});
 
         assertThat(run.report("jobs").errors()
@@ -76,7 +76,7 @@ final class ObjectSearchesTest {
                 }
                 """);
 
-        assertThat(messages(CheckRun.of(config("app")))).isEmpty();
+        assertThat(messages(config("app").check())).isEmpty();
     }
 
     @ParameterizedTest
@@ -96,7 +96,7 @@ final class ObjectSearchesTest {
                 }
                 """.formatted(argument));
 
-        assertThat(messages(CheckRun.of(config("app"))))
+        assertThat(messages(config("app").check()))
                 .hasSize(warnings)
                 .allMatch(each -> each.startsWith("The job Purge.run may trigger"));
     }
@@ -110,7 +110,7 @@ final class ObjectSearchesTest {
                         + repeat(300, "public void add%d() { all.add(() -> jdbc.update(\"DELETE FROM parcel\")); }")
                         + repeat(2_000, "public void run%d() { all.get(0).run(); }") + "}");
 
-        assertThat(messages(CheckRun.of(config("app"))))
+        assertThat(messages(config("app").check()))
                 .anyMatch(each -> each.contains("steps, so any job may trigger"));
     }
 
@@ -122,8 +122,8 @@ final class ObjectSearchesTest {
         return IntStream.range(0, times).mapToObj(format::formatted).collect(Collectors.joining("\n"));
     }
 
-    private CheckConfig config(String module) {
-        return CheckConfig.in(folder).withSources(module);
+    private TestConfig config(String module) {
+        return TestConfig.in(folder).withSources(module);
     }
 
     private void write(String path, String code) throws IOException {

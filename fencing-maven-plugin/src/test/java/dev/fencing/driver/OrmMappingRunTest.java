@@ -90,7 +90,7 @@ class OrmMappingRunTest extends CheckedFolder {
                         "src/Stock.java:1:15 MutableFencedEntity",
                         "src/Stocks.java:7:42 UnfencedWrite",
                         "src/Stocks.java:8:31 UnfencedWrite");
-        assertThat(CheckRun.of(both()).findings())
+        assertThat(both().check().findings())
                 .filteredOn(finding -> finding.rule() == Rule.UnreadInput)
                 .singleElement()
                 .satisfies(finding ->
@@ -172,7 +172,7 @@ class OrmMappingRunTest extends CheckedFolder {
                 }
                 """);
 
-        assertThat(CheckRun.of(both()).findings())
+        assertThat(both().check().findings())
                 .filteredOn(found -> found.finding().rule() == Rule.UnfencedWrite)
                 .singleElement()
                 .satisfies(found -> {

@@ -216,7 +216,7 @@ class OtherFilesTest {
     void anAllowanceGoesInACommentOutsideTheCommand() throws IOException {
         write("db/repair.sh", "#!/bin/sh\npsql -c \"UPDATE inventory SET quantity = 0 WHERE sku = $1\"\n");
 
-        assertThat(CheckRun.of(config()).findings())
+        assertThat(config().check().findings())
                 .singleElement()
                 .satisfies(found -> assertThat(found.finding().remedy().orElse(""))
                         .contains("add this comment in the line above: # fencing:allow inventory because <reason>\n"));
@@ -355,15 +355,15 @@ class OtherFilesTest {
                         "db/endless.properties:1:3 MissingEpochPredicate");
     }
 
-    private CheckConfig config() {
-        return CheckConfig.in(folder)
+    private TestConfig config() {
+        return TestConfig.in(folder)
                 .withTables("inventory:writer_epoch", "")
                 .withMigrations("db")
                 .withSources(Files.exists(folder.resolve("src")) ? new String[] {"src"} : new String[0]);
     }
 
     private List<String> findings() {
-        return CheckRun.of(config()).findings().stream()
+        return config().check().findings().stream()
                 .map(each -> each.place() + " " + each.rule().id())
                 .toList();
     }

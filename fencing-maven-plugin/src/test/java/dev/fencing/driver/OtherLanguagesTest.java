@@ -20,14 +20,14 @@ class OtherLanguagesTest extends CheckedFolder {
         write("db/Step.scala", "class Step");
         String files = "1 Groovy file and 2 Kotlin files and 1 Scala file";
 
-        List<Message> log = ConsoleReport.of(CheckRun.of(config()));
+        List<Message> log = ConsoleReport.of(config().check());
 
         assertThat(log.get(log.size() - 1).text()).contains("Not analysed, except for SQL strings: " + files + ".");
         assertThat(log)
                 .filteredOn(message -> message.level() == Level.WARNING)
                 .extracting(Message::text)
                 .anySatisfy(text ->
-                        assertThat(text).startsWith("In " + config().folder()).contains(files));
+                        assertThat(text).startsWith("In " + config().build().folder()).contains(files));
     }
 
     @Test
@@ -35,7 +35,7 @@ class OtherLanguagesTest extends CheckedFolder {
         write("db/Job.java", "class Job {}");
         write("db/fix.sql", FENCED);
 
-        assertThat(ConsoleReport.of(CheckRun.of(config())))
+        assertThat(ConsoleReport.of(config().check()))
                 .singleElement()
                 .satisfies(summary -> assertThat(summary.text()).endsWith("no findings."));
     }

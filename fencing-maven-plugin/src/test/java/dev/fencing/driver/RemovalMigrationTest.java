@@ -145,8 +145,8 @@ final class RemovalMigrationTest extends MigratedProject {
         replaceAccountWithSeat();
         write("app/src/main/java/App.java", "class App {}");
         List<BuildModule> build = Stream.of(
-                        new ModuleConfig("db", project(), "", Set.of(), Set.of(), Role.CHECKED),
-                        new ModuleConfig("app", module("app"), "", Set.of("db"), Set.of(), Role.LEFT_OUT))
+                        new ModuleConfig("db", project().build(), "", Set.of(), Set.of(), Role.CHECKED),
+                        new ModuleConfig("app", module("app").build(), "", Set.of("db"), Set.of(), Role.LEFT_OUT))
                 .map(module -> new BuildModule(module, () -> drivers("postgresql")))
                 .toList();
 
@@ -166,7 +166,7 @@ final class RemovalMigrationTest extends MigratedProject {
 
     private MigrationRun.Result migrateWithoutProfile(@Nullable String removed) {
         return MigrationRun.of(
-                List.of(new BuildModule(project(), () -> drivers("postgresql"))),
+                List.of(new BuildModule(project().build(), () -> drivers("postgresql"))),
                 MigrationOptions.NONE.removing(removed, List.of("the profile billing")),
                 NOW);
     }

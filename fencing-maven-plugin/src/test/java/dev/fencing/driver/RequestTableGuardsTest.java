@@ -94,7 +94,7 @@ final class RequestTableGuardsTest extends MigratedProject {
         migrateIn(modeBefore, driver);
         tables = BOTH;
 
-        Report report = CheckRun.of(project());
+        Report report = project().check();
         assertThat(report.coverage().guards().observed()).doesNotContain("ledger");
         assertThat(report.findings()).singleElement().satisfies(found -> {
             assertThat(found.rule()).isEqualTo(Rule.InvalidAllowance);
@@ -165,6 +165,6 @@ final class RequestTableGuardsTest extends MigratedProject {
 
     private MigrationRun.Result migrateIn(@Nullable String mode, String driver) {
         return MigrationRun.of(
-                List.of(new BuildModule(project(), () -> drivers(driver))), MigrationOptions.of(mode, null, null), NOW);
+                List.of(new BuildModule(project().build(), () -> drivers(driver))), MigrationOptions.of(mode, null, null), NOW);
     }
 }

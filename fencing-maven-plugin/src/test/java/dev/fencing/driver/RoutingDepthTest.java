@@ -53,7 +53,7 @@ final class RoutingDepthTest {
                 .collect(Collectors.joining("\n"));
         Files.writeString(
                 Files.createDirectory(folder.resolve("app")).resolve("Purge.java"), PROGRAM.formatted(helpers, depth));
-        return CheckRun.of(CheckConfig.in(folder).withSources("app")).findings().stream()
+        return TestConfig.in(folder).withSources("app").check().findings().stream()
                 .map(ReportedFinding::rule)
                 .toList();
     }

@@ -31,12 +31,12 @@ final class SequenceEpochsTest {
                     String claim = "UPDATE jobs SET status = 'claimed', lease_epoch = %s WHERE status = 'pending'";
                 }
                 """.formatted(epoch));
-        CheckConfig config = CheckConfig.in(folder)
+        TestConfig config = TestConfig.in(folder)
                 .withTables("", tables)
                 .withMigrations("db")
                 .withSources("src");
 
-        assertThat(CheckRun.of(config).findings())
+        assertThat(config.check().findings())
                 .filteredOn(each -> each.rule() == Rule.EpochColumnNullable)
                 .hasSize(expected);
     }

@@ -40,10 +40,10 @@ record TemporaryProject(Path folder) {
                 """.formatted(annotations, name));
     }
 
-    CheckConfig config() {
+    TestConfig config() {
         ResourceDirectory resources = new ResourceDirectory(resources(), "", List.of(), List.of(), Optional.empty());
         Path sources = folder.resolve("src/main/java");
-        return CheckConfig.in(folder)
+        return TestConfig.in(folder)
                 .withProject(
                         new Project(folder, List.of(resources), List.of(sources), List.of(), Map.of(), List.of()),
                         List.of(sources));
@@ -51,7 +51,7 @@ record TemporaryProject(Path folder) {
 
     /** Looks for each declared table in the migrations. */
     List<Resolution> resolve(String dialect) {
-        Build build = new Build(List.of(ModuleConfig.alone(config())));
+        Build build = new Build(List.of(ModuleConfig.alone(config().build())));
         Inputs inputs = build.modules().get(0).inputs();
         Declarations declarations = build.declarations(build.modules().get(0));
         RealNames names = new RealNames(inputs.names(), declarations);

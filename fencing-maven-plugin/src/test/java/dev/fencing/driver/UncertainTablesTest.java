@@ -57,7 +57,7 @@ final class UncertainTablesTest {
                     "CREATE TABLE " + table + " (id INT, writer_epoch BIGINT NOT NULL DEFAULT 0);");
         }
 
-        Report report = CheckRun.of(project.config());
+        Report report = project.config().check();
 
         assertThat(report.findings())
                 .filteredOn(each -> each.finding().rule() == Rule.UnfencedWrite)
@@ -91,7 +91,7 @@ final class UncertainTablesTest {
         }
         """);
 
-        assertThat(CheckRun.of(project.config()).findings())
+        assertThat(project.config().check().findings())
                 .filteredOn(each -> each.finding().rule() == Rule.UnfencedWrite)
                 .hasSize(errors);
     }
@@ -108,7 +108,7 @@ final class UncertainTablesTest {
                         "class Purge { void run(java.sql.Statement sql) throws Exception { sql.execute(\"DELETE FROM "
                                 + written + "\"); } }");
 
-        assertThat(CheckRun.of(project.config()).findings())
+        assertThat(project.config().check().findings())
                 .map(each -> each.rule())
                 .containsExactly(rule);
     }
@@ -120,7 +120,7 @@ final class UncertainTablesTest {
                 .with("~/" + file, "mybatis-plus: [")
                 .with("src/main/java/Wallet.java", "@dev.fencing.annotations.FencedTable class Wallet {}");
 
-        assertThat(CheckRun.of(project.config()).coverage().notes())
+        assertThat(project.config().check().coverage().notes())
                 .anyMatch(note -> note.contains(file + " are not read"));
     }
 }

@@ -131,14 +131,14 @@ final class UnleasedJobsTest {
     }
 
     private ModuleConfig module(String name, Set<String> uses, boolean lacksRuntime) {
-        CheckConfig config = CheckConfig.in(folder).withSources(name);
-        return new ModuleConfig(name, config, "", uses, Set.of(), Role.CHECKED, false, lacksRuntime);
+        TestConfig config = TestConfig.in(folder).withSources(name);
+        return new ModuleConfig(name, config.build(), "", uses, Set.of(), Role.CHECKED, false, lacksRuntime);
     }
 
     private Report check(boolean lacksRuntime) {
-        CheckConfig config = CheckConfig.in(folder).withSources(".");
+        TestConfig config = TestConfig.in(folder).withSources(".");
         ModuleConfig module =
-                new ModuleConfig("app", config, "", Set.of(), Set.of(), Role.CHECKED, false, lacksRuntime);
+                new ModuleConfig("app", config.build(), "", Set.of(), Set.of(), Role.CHECKED, false, lacksRuntime);
         return BuildRun.of(List.of(module), line -> {}).report("app");
     }
 

@@ -196,8 +196,8 @@ class WordingRunTest extends CheckedFolder {
         return only(both().withTables("inventory,report_line", ""));
     }
 
-    private static Finding only(CheckConfig config) {
-        List<Finding> findings = CheckRun.of(config).findings().stream()
+    private static Finding only(TestConfig config) {
+        List<Finding> findings = config.check().findings().stream()
                 .map(ReportedFinding::finding)
                 .toList();
         assertThat(findings).hasSize(1);

@@ -18,10 +18,10 @@ class WriteStatusTest extends CheckedFolder {
     void noWriteIsFencedUntilTheEpochColumnExists(String create, String alter) throws IOException {
         write("db/" + create, "CREATE TABLE IF NOT EXISTS inventory (sku INT, quantity INT);");
         write("db/data.sql", "INSERT INTO inventory (sku) VALUES (1);\n" + FENCED);
-        assertThat(CheckRun.of(config()).writes()).isEqualTo(Map.of(WriteStatus.UNVERIFIED, 2L));
+        assertThat(config().check().writes()).isEqualTo(Map.of(WriteStatus.UNVERIFIED, 2L));
 
         write("db/" + alter, "ALTER TABLE inventory ADD writer_epoch BIGINT NOT NULL DEFAULT 0;");
-        assertThat(CheckRun.of(config()).writes()).isEqualTo(Map.of(WriteStatus.FENCED, 2L));
+        assertThat(config().check().writes()).isEqualTo(Map.of(WriteStatus.FENCED, 2L));
     }
 
     @Test
@@ -31,7 +31,7 @@ class WriteStatusTest extends CheckedFolder {
                 "CREATE TABLE inventory (sku INT, quantity INT);\nINSERT INTO inventory (sku) VALUES (1);\n" + STALE);
         write("db/V2__fence.sql", "ALTER TABLE inventory ADD writer_epoch BIGINT NOT NULL DEFAULT 0;");
 
-        assertThat(CheckRun.of(config()).writes()).isEqualTo(Map.of(WriteStatus.OLD, 2L));
+        assertThat(config().check().writes()).isEqualTo(Map.of(WriteStatus.OLD, 2L));
     }
 
     @Test
@@ -44,13 +44,13 @@ class WriteStatusTest extends CheckedFolder {
       @FencedWrite int clear(@FencingEpoch long epoch) { return jdbc.update(CLEAR); }
     """;
         write("src/Stock.java", source + "}");
-        BaselineRun.write(List.of(ModuleConfig.alone(sources())), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(sources().build())), line -> {});
         write(
                 "src/Stock.java",
                 source
                         + "@FencedWrite int zero(@FencingEpoch long e) { return jdbc.update(\"UPDATE inventory SET n = 0\"); } }");
 
-        assertThat(CheckRun.of(sources()).writes())
+        assertThat(sources().check().writes())
                 .isEqualTo(Map.of(WriteStatus.BASELINED, 1L, WriteStatus.VIOLATING, 1L));
     }
 
@@ -58,7 +58,7 @@ class WriteStatusTest extends CheckedFolder {
     void aPropertiesFileIsNotAMapper() throws IOException {
         write("db/application.properties", "cleanup=DELETE FROM inventory WHERE sku = 1");
 
-        assertThat(CheckRun.of(config()).coverage().scanned()).isEqualTo("1 other file");
+        assertThat(config().check().coverage().scanned()).isEqualTo("1 other file");
     }
 
     @Test
@@ -81,7 +81,7 @@ class WriteStatusTest extends CheckedFolder {
                 }
                 """);
 
-        assertThat(CheckRun.of(sources()).sites())
+        assertThat(sources().check().sites())
                 .extracting(each -> each.site().kind() + " " + each.site().status() + " "
                         + each.site().note())
                 .containsExactly(

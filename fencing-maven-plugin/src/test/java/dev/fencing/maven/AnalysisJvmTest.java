@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.TestConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -66,12 +67,12 @@ final class AnalysisJvmTest {
         List<Path> libraries = IntStream.range(0, 10_000)
                 .mapToObj(i -> scripts.resolve("x".repeat(200) + i + ".jar"))
                 .toList();
-        ModuleConfig module = ModuleConfig.alone(CheckConfig.in(folder)
+        ModuleConfig module = ModuleConfig.alone(TestConfig.in(folder)
                 .withProject(
                         new Project(
                                 folder, List.of(resources), List.of(), List.of(), Map.of("table", "stock"), List.of()),
                         List.of())
-                .withDeclaring(new TableIndexes(List.of(), libraries, TableOptions.parse("stock", ""), List.of())));
+                .withDeclaring(new TableIndexes(List.of(), libraries, TableOptions.parse("stock", ""), List.of())).build());
         ProcessBuilder noisy = command();
         noisy.command().add(1, "-verbose:class");
         Analysis there = start(noisy);
@@ -243,7 +244,7 @@ final class AnalysisJvmTest {
         return new Request.Check(
                 "key",
                 List.of(ModuleConfig.alone(
-                        CheckConfig.in(folder).withTables("stock", "").withMigrations(path))),
+                        TestConfig.in(folder).withTables("stock", "").withMigrations(path).build())),
                 FailOn.ERROR);
     }
 

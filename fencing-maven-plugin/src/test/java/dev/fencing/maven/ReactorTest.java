@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.TestConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -289,14 +290,14 @@ final class ReactorTest {
                                     reactor, Analysis.inThisJvm(), module, pom.tableGroup(none), none, warnings::add)
                             .addTo(TableIndexes.none(), own)
                     : TableIndexes.none();
-            CheckConfig config = CheckConfig.in(folder)
+            TestConfig config = TestConfig.in(folder)
                     .withTables(isChecked ? own.fenced() : "", isChecked ? own.claims() : "")
                     .withProject(Project.none(pom.folder()), pom.sourceRoots())
                     .withDeclaring(others);
             UsedModules used = UsedModules.of(module, modules);
             build.add(new ModuleConfig(
                     Reactor.name(module),
-                    config,
+                    config.build(),
                     pom.tableGroup(none),
                     used.inMainCode(),
                     used.onlyInTests(),

@@ -1,10 +1,10 @@
 package dev.fencing.source;
 
+import dev.fencing.code.resolve.ClasspathLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
-import dev.fencing.code.Outside;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.table.TableOptions;
 import java.time.LocalDate;
@@ -49,7 +49,7 @@ final class AllowanceAnnotationsTest {
                         .parseAll(List.of(new JavaFile("A.java", source)))
                         .get(0))
                 .file();
-        Module module = Module.of(List.of(file), Outside.unknown());
+        Module module = Module.of(List.of(file), ClasspathLookup.none());
         return new JavaChecker(module, TableOptions.parse("inventory,report_line", ""), TODAY, true)
                 .check(file).findings().stream()
                         .map(finding -> finding.rule() + ": " + finding.message())

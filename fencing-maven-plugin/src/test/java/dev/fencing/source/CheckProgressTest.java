@@ -1,8 +1,8 @@
 package dev.fencing.source;
 
+import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.time.LocalDate;
@@ -30,7 +30,7 @@ final class CheckProgressTest {
         JavaSources.read(List.of(job, store), List.of(), List.of(), OptionalInt.empty())
                 .check(
                         tables,
-                        new FenceChecker(tables, today),
+                        new SqlChecker(tables, today),
                         today,
                         Set.of(),
                         Map.of(),

@@ -1,11 +1,11 @@
 package dev.fencing.source;
 
+import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.time.LocalDate;
@@ -61,7 +61,7 @@ final class DeferredBodiesTest {
         Declarations tables = TableOptions.parse("goods", "");
         LocalDate today = LocalDate.of(2026, 1, 1);
 
-        assertThat(sources.check(tables, new FenceChecker(tables, today), today, Set.of())
+        assertThat(SourceCheck.of(sources, tables, today)
                         .findings())
                 .filteredOn(each -> each.path().equals("A.java"))
                 .singleElement()

@@ -1,6 +1,6 @@
 package dev.fencing.code.classpath;
 
-import dev.fencing.code.Outside;
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.CompiledPackage;
 import dev.fencing.code.tree.Annotation;
@@ -37,7 +37,7 @@ import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
 
 /** The classes on a class path. */
-public final class ClassPath implements Outside {
+public final class ClassPath implements ClasspathLookup {
 
     private final Elements elements;
     private final Optional<ModuleElement> module;

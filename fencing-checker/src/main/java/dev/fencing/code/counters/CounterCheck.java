@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * Reports {@code IncomparableEpochs}. It needs the whole build and the application's properties, so javac does not run
- * it. This type is internal.
+ * it.
  */
 public final class CounterCheck {
     private static final int NAMED_WRITERS = 6;

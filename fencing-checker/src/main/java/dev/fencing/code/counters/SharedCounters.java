@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the shared counters that Java sources name. This type is internal. */
+/** Finds the shared counters that Java sources name. */
 public final class SharedCounters {
 
     private SharedCounters() {}

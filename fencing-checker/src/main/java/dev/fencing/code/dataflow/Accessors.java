@@ -14,7 +14,7 @@ import dev.fencing.code.value.Entries;
 import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -15,7 +15,7 @@ import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.fencing.code.types.FreshValues;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import dev.fencing.code.types.Clocks;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

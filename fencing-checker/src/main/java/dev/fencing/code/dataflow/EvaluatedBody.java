@@ -12,7 +12,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -20,7 +20,7 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;

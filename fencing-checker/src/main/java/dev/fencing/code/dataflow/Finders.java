@@ -15,7 +15,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

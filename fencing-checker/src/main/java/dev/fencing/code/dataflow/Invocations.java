@@ -16,7 +16,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -15,7 +15,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.Formats;
 import dev.fencing.text.TextExpression;

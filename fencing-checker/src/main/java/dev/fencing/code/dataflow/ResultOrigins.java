@@ -12,7 +12,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.ClaimCallers;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the tables of a program's entities and repositories. This type is internal. */
+/** Lists the tables of a program's entities and repositories. */
 public final class MappedTables {
     private MappedTables() {}
 

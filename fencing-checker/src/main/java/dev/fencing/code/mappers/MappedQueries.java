@@ -1,12 +1,11 @@
 package dev.fencing.code.mappers;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.context.IndirectWrites;
@@ -29,9 +28,9 @@ public final class MappedQueries {
     private final EntityQueries queries;
     private final Set<String> known;
 
-    public MappedQueries(ProgramIndex module, Declarations declarations, FenceChecker sql, LocalDate today) {
+    public MappedQueries(ProgramIndex module, Declarations declarations, SqlChecker sql, LocalDate today) {
         this.queries = EntityQueries.of(
-                Entities.of(module), declarations, IndirectWrites.NONE, InternalAccess.engine(sql), today);
+                Entities.of(module), declarations, IndirectWrites.NONE, sql, today);
         this.known = Entities.of(module).all().stream()
                 .map(entity -> TableName.of(entity.name()).name())
                 .collect(Collectors.toUnmodifiableSet());

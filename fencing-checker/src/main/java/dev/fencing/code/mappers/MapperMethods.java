@@ -1,5 +1,6 @@
 package dev.fencing.code.mappers;
 
+import dev.fencing.rule.Bindings;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.BoundTickets;
 import dev.fencing.code.execution.Contexts;
@@ -19,7 +20,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;
@@ -73,7 +74,7 @@ public final class MapperMethods {
                 rights.claims(),
                 Permissions.of(module).mustMarkClaim(known, Optional.of(method)),
                 true,
-                (Provenance.OfParameters) (name, ordinal) -> use.bound(
+                (name, ordinal) -> use.bound(
                                 name,
                                 ordinal,
                                 new Placeholders(method.parameters().size()))

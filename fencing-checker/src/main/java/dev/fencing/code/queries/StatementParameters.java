@@ -12,7 +12,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;

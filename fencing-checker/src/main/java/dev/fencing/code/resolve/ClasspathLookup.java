@@ -8,10 +8,38 @@ import java.util.Optional;
 
 /**
  * Looks up classes that have no source.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public interface ClasspathLookup {
+
+    /** Returns a lookup that finds no classes. */
+    static ClasspathLookup none() {
+        return new ClasspathLookup() {
+            @Override
+            public boolean mayUseFencing(String name) {
+                return false;
+            }
+
+            @Override
+            public Optional<String> constant(String type, String field) {
+                return Optional.empty();
+            }
+
+            @Override
+            public List<Callee> methods(String type, String name, int arguments) {
+                return List.of();
+            }
+
+            @Override
+            public Optional<TypeDeclaration> mapped(String type) {
+                return Optional.empty();
+            }
+
+            @Override
+            public List<String> supertypes(String type) {
+                return List.of();
+            }
+        };
+    }
 
     /** Returns the value of a string constant. */
     Optional<String> constant(String type, String field);

@@ -6,8 +6,6 @@ import java.util.function.Predicate;
 
 /**
  * What the constant pools of the compiled classes in a package and its subpackages show, without their code.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public interface CompiledPackage {
     /** How the descriptor of one of Fencing's annotations begins. */

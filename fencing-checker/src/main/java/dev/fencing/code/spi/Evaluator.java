@@ -9,7 +9,7 @@ import dev.fencing.code.value.BuiltStatement;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;

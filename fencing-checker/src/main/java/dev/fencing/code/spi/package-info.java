@@ -1,4 +1,4 @@
-/** The interface between the analysis and its library models. It is internal and may change. */
+/** The interface between the analysis and its library models. */
 @NullMarked
 package dev.fencing.code.spi;
 

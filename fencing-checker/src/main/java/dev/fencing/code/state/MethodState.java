@@ -27,7 +27,7 @@ import dev.fencing.code.value.Value;
 import dev.fencing.code.value.VariableScopes;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.Collections;

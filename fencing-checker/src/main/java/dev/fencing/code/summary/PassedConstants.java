@@ -21,7 +21,7 @@ import dev.fencing.code.types.Constants;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.BoundValue.Constant;

@@ -2,7 +2,7 @@ package dev.fencing.code.summary;
 
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;

@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * An annotation.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param type as written
  * @param values by element name, in the order in which they are written
  */

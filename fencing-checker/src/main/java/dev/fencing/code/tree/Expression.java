@@ -7,8 +7,6 @@ import java.util.Optional;
 /**
  * A Java expression. Parentheses are removed, and a chain of {@code +} is one {@link Concatenation}. Operators without
  * a node of their own are an {@link Operation}.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public sealed interface Expression {
 

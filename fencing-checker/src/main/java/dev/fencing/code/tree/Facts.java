@@ -5,8 +5,6 @@ import java.util.Optional;
 /**
  * The compiler's information about an expression. All components are empty for source that was only parsed.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param type the qualified name of its type, without type arguments
  * @param owner the qualified name of the class that declares the field or method
  * @param constant its value, if it is a string constant

@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * A field or enum constant. An enum constant's initializer is an {@link Expression.New}.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param type as written, without type arguments
  * @param arguments its type arguments, as written
  */

@@ -6,8 +6,6 @@ import java.util.Optional;
 /**
  * A method or constructor.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param name {@code <init>} for a constructor
  * @param variables its type variables
  * @param result its return type as written, without type arguments; {@code void} for a constructor

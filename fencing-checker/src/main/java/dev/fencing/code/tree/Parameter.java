@@ -5,8 +5,6 @@ import java.util.List;
 /**
  * A parameter of a method or lambda.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param type as written without type arguments; {@code var} where none is written
  * @param arguments its type arguments, as written
  * @param many whether it takes any number of arguments

@@ -5,8 +5,6 @@ import java.util.List;
 /**
  * One source file.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param path as reports name it
  * @param packageName empty for the unnamed package
  * @param packageAnnotations those of a {@code package-info.java}

@@ -3,8 +3,6 @@ package dev.fencing.code.tree;
 /**
  * A range of a source file, in UTF-16 units from 0.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param end exclusive; at least {@code start}
  */
 public record Span(int start, int end) {

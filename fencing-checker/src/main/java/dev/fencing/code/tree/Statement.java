@@ -5,8 +5,6 @@ import java.util.Optional;
 
 /**
  * A Java statement.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public sealed interface Statement {
 

@@ -5,8 +5,6 @@ import java.util.List;
 /**
  * A class, interface, record, enum or annotation type.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param span from its first modifier on
  * @param name its simple name; empty for an anonymous class
  * @param qualifiedName with its package and the classes around it

@@ -4,8 +4,6 @@ import java.util.List;
 
 /**
  * A type variable that a class or a method declares: {@code R extends CrudRepository<T, Long>}.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public record TypeParameter(String name, List<WrittenType> bounds) {
 

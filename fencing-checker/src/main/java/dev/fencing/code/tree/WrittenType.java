@@ -4,8 +4,6 @@ import java.util.List;
 
 /**
  * A type as it is written: {@code JpaRepository<InventoryItem, String>}.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public record WrittenType(String name, List<String> arguments) {
 

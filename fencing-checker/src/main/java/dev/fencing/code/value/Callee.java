@@ -9,8 +9,6 @@ import java.util.Set;
 /**
  * The signature and annotations of a called method.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param owner the qualified name of the declaring class
  * @param fencedTables the tables of its {@code @FencedWrite}, if present; an empty list means all
  * @param claims whether it is a {@code @ClaimStatement} method

@@ -3,7 +3,7 @@ package dev.fencing.code.value;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse.Bound;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.text.TextExpression;
 import java.util.Collections;
 import java.util.HashSet;

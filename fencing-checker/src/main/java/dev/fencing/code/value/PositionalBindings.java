@@ -2,7 +2,7 @@ package dev.fencing.code.value;
 
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse.Bound;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import java.util.ArrayList;
 import java.util.HashMap;

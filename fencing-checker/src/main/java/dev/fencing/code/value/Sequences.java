@@ -4,7 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Value.Row;
 import dev.fencing.code.value.Value.Sequence;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.WriteSite.Effect;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;

@@ -4,7 +4,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.fencing.rule.check;
 
+import java.time.ZoneId;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Migration;
@@ -50,7 +51,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The engine behind {@code FenceChecker}. For each script or SQL string, it finds the fenced tables and claim tables,
+ * Checks SQL against the declared tables. For each script or SQL string, it finds the fenced tables and claim tables,
  * runs the rules and applies the allowances. Thread-safe, unless {@link #collectsStatements} is true.
  */
 public final class SqlChecker {
@@ -86,6 +87,11 @@ public final class SqlChecker {
      * The statements of the claim tables. Present while {@link #acrossStatements} runs, or if a caller collects them.
      */
     private final Optional<Protocols> protocols;
+
+    /** Creates a checker that uses the current date to expire allowances. */
+    public SqlChecker(Declarations declarations) {
+        this(declarations, LocalDate.now(ZoneId.systemDefault()));
+    }
 
     /** Creates a checker that uses {@code today} to expire allowances. */
     public SqlChecker(Declarations declarations, LocalDate today) {
@@ -177,6 +183,7 @@ public final class SqlChecker {
         return new SqlChecker(new SqlChecker(others, today), Optional.empty(), protocols);
     }
 
+    /** Returns a copy that resolves views, synonyms, partitions, renamed tables and column lists with this schema. */
     public SqlChecker withSchema(Schema other) {
         return new SqlChecker(tables, today, other, counters, IndirectWrites.NONE, evidence, protocols);
     }
@@ -238,6 +245,9 @@ public final class SqlChecker {
 
     /**
      * Checks migrations in execution order, and then their undo scripts. The result also lists the old writes.
+     *
+     * <p>Routines, triggers, rules, cascades and nullability are checked in their final state. An undo script is checked
+     * as if it ran directly after its migration.
      *
      * @param leaseTable see {@link ProtectionTimeline#forHistory}
      */
@@ -310,7 +320,7 @@ public final class SqlChecker {
         ParsedScript script = ParsedScript.of(source, 0);
         ProtectionTimeline timeline = ProtectionTimeline.forUndoScript(tables, script, schema, protectedAtStart);
         CheckResult result =
-                check(script, timeline, new SqlOrigin.Script(CommentStyle.SQL), EpochBindings.unknown(), true);
+                check(script, timeline, SqlOrigin.Script.SQL, EpochBindings.unknown(), true);
         return Results.filter(result, finding -> !SCHEMA_RULES.contains(finding.rule()));
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.rule.context;
 
+import dev.fencing.rule.Provenance;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.WriteContext;
@@ -84,8 +85,8 @@ public final class EpochBindings {
 
     /** Returns these bindings for a comparison with a claim table, which may be one of its ticket. */
     public EpochBindings withTickets() {
-        Provenance.OfParameters withTickets = (name, ordinal) -> {
-            Provenance source = Provenance.in(bindings, name, ordinal);
+        Bindings withTickets = (name, ordinal) -> {
+            Provenance source = bindings.boundTo(name, ordinal);
             return source.equals(Provenance.Other.TICKET) ? new Provenance.Claim() : source;
         };
         return new EpochBindings(withTickets, sql, ofMapper);
@@ -121,7 +122,7 @@ public final class EpochBindings {
         }
         return ordinal == null
                 ? new Provenance.Unknown()
-                : Provenance.in(bindings, use.token().value(), ordinal);
+                : bindings.boundTo(use.token().value(), ordinal);
     }
 
     private Map<Integer, Integer> ordinals() {

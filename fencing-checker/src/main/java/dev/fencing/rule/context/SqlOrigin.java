@@ -14,7 +14,9 @@ import dev.fencing.table.Wording;
 public sealed interface SqlOrigin {
 
     /** A standalone script. A program that runs it may bind its parameters. */
-    record Script(CommentStyle commentStyle) implements SqlOrigin {}
+    record Script(CommentStyle commentStyle) implements SqlOrigin {
+        public static final Script SQL = new Script(CommentStyle.SQL);
+    }
 
     /** SQL that a shell passes to a database client. The shell substitutes variables, and nothing is bound. */
     record Command(CommentStyle commentStyle) implements SqlOrigin {}

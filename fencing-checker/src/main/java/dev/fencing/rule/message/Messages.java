@@ -9,7 +9,7 @@ import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;

@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 /**
  * The assignments to variables in procedural SQL, such as {@code SET @sql = …}. Determines which values a variable may
  * hold at a given position.
- *
- * <p>Released API: keep its name, package and public members.
  */
 public final class AssignedValues {
 

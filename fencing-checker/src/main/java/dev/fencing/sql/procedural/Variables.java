@@ -15,8 +15,6 @@ import java.util.Set;
  * qualifies if it holds the unchanged value of a parameter, as {@code v} does after {@code v := p_epoch}. Names are
  * spelled as {@link Tokens#nameOf} returns them.
  *
- * <p>Released API: keep its name, package and public members.
- *
  * @param epochs the names that may hold the epoch: parameters that the code never assigns, and variables that it
  *     assigns once, from a parameter or placeholder
  * @param others variables and parameters that hold something else

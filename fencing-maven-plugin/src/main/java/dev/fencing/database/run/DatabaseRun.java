@@ -1,5 +1,9 @@
 package dev.fencing.database.run;
 
+import dev.fencing.rule.check.SqlChecker;
+import java.util.Optional;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.result.Results;
 import dev.fencing.database.EpochColumns;
 import dev.fencing.database.LiveGuards;
 import dev.fencing.database.LiveSchema;
@@ -20,7 +24,6 @@ import dev.fencing.report.GuardStatus;
 import dev.fencing.report.Overrides;
 import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
@@ -88,10 +91,10 @@ public final class DatabaseRun {
         LiveCounters counters = LiveCounters.read(connection, live, build);
         // The definitions have no order, so they are checked as one migration, in their final state.
         List<Migration> all = List.of(new Migration("database", live.sources()));
-        FenceChecker checker = new FenceChecker(declarations);
+        SqlChecker checker = new SqlChecker(declarations);
         Schema schema = checker.schemaAfter(all);
         List<Finding> columns = EpochColumns.check(live, schema);
-        CheckResult history = checker.history(all);
+        CheckResult history = Results.filter(checker.history(all, Optional.empty()), finding -> true, site -> site.status() != WriteSite.Status.OLD);
         // A nullable epoch of a claim table is reported once, at its column.
         List<Finding> others = history.findings().stream()
                 .filter(each -> each.rule() != Rule.EpochColumnNullable

@@ -1,7 +1,7 @@
 package dev.fencing.driver.complete;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
@@ -48,7 +48,7 @@ public final class MissingEpochColumns {
                 .filter(site -> site.status() == WriteSite.Status.FENCED)
                 .map(WriteSite::table)
                 .collect(Collectors.toSet());
-        FenceChecker checker = new FenceChecker(declarations);
+        SqlChecker checker = new SqlChecker(declarations);
         IdentityHashMap<SqlSource, Schema> schemas = new IdentityHashMap<>();
         columns.forEach((name, column) -> {
             List<Table> definitions = new ArrayList<>(migrated.tables(name));

@@ -1,11 +1,10 @@
 package dev.fencing.driver.find;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
-import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.context.IndirectWrites;
@@ -24,7 +23,7 @@ public record IndirectCheck(IndirectWrites writes) {
      * @param schema the schema after their migrations
      */
     public static IndirectCheck of(
-            List<LoadedModule> modules, Declarations declared, FenceChecker checker, Schema schema) {
+            List<LoadedModule> modules, Declarations declared, SqlChecker checker, Schema schema) {
         if (declared.fenced().stream().allMatch(FencedTable::hasEpochColumn)
                 || modules.stream().allMatch(each -> each.inputs().sources().isEmpty())) {
             return new IndirectCheck(IndirectWrites.NONE);
@@ -34,19 +33,19 @@ public record IndirectCheck(IndirectWrites writes) {
                 .flatMap(module -> module.inputs().scripts().stream())
                 .map(script -> new Migration(script.path(), List.of(script)))
                 .toList();
-        FenceChecker migrated = checker.knowing(schema);
-        IndirectWrites writes = InternalAccess.engine(migrated).indirect();
+        SqlChecker migrated = checker.withSchema(schema);
+        IndirectWrites writes = migrated.indirect();
         return new IndirectCheck(
                 scripts.isEmpty()
                         ? writes
-                        : writes.and(InternalAccess.engine(checker.knowing(migrated.schemaAfter(scripts)))
+                        : writes.and(checker.withSchema(migrated.schemaAfter(scripts))
                                 .indirect()));
     }
 
-    FenceChecker inform(FenceChecker checker) {
+    SqlChecker inform(SqlChecker checker) {
         return writes.isEmpty()
                 ? checker
-                : InternalAccess.of(InternalAccess.engine(checker).knowing(writes));
+                : checker.knowing(writes);
     }
 
     /** Marks the keys and triggers that are followed, and says in each path's message how it reaches its table. */

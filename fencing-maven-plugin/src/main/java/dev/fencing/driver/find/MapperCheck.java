@@ -1,13 +1,12 @@
 package dev.fencing.driver.find;
 
+import dev.fencing.rule.Bindings;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
-import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
@@ -16,7 +15,7 @@ import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.rule.result.Results;
@@ -83,7 +82,7 @@ final class MapperCheck {
      * @param checkedTypes the types whose callers are checked with this module
      */
     MapperCheck(
-            FenceChecker checker,
+            SqlChecker checker,
             Declarations declarations,
             Map<String, JavaPlace> methods,
             Set<String> checkedTypes,
@@ -91,7 +90,7 @@ final class MapperCheck {
         this.runsOnlyInJobs = runsOnlyInJobs;
         this.jobStatements = new JobStatements(declarations);
         this.checkedTypes = checkedTypes;
-        this.checker = InternalAccess.engine(checker);
+        this.checker = checker;
         this.updateCounts = new UpdateCountRules(declarations);
         this.methods = methods;
     }
@@ -122,14 +121,6 @@ final class MapperCheck {
                 alone.computeIfAbsent(statement.method(), key -> new ArrayList<>())
                         .addAll(found.findings());
                 found = leaveToCallers(statement, variants, method, found, leftToCallers);
-                for (Finding write : allowedAsUnparsable(statement, variants, method, found)) {
-                    alone.computeIfAbsent(statement.method(), key -> new ArrayList<>())
-                            .add(write);
-                    write.table()
-                            .flatMap(TableName::parse)
-                            .ifPresent(
-                                    leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add);
-                }
             }
             for (Finding each : statement.runByHibernate() ? List.<Finding>of() : found.findings()) {
                 ids.computeIfAbsent(new Place(each.path(), each.start()), key -> new TreeSet<>())
@@ -230,30 +221,6 @@ final class MapperCheck {
         return jobStatements.without(inJob, fenced);
     }
 
-    /**
-     * Releases up to 0.4.0 asked for an allowance on a statement with a variant that cannot be parsed, which hid its
-     * callers. Returns its writes, whose paths become warnings.
-     */
-    private List<Finding> allowedAsUnparsable(
-            MapperStatement statement, List<ParsedSql> variants, JavaPlace method, CheckResult found) {
-        if (found.sites().isEmpty()
-                || !method.context().nonJobTables().isEmpty()
-                || variants.stream()
-                        .flatMap(each -> each.writes().stream())
-                        .noneMatch(Write.Unreadable.class::isInstance)) {
-            return List.of();
-        }
-        Indirection how = new Indirection(
-                Indirection.Role.WRITE,
-                Set.of(),
-                "The allowance on its statement in " + statement.path() + " is no longer needed: remove it.");
-        return found.sites().stream()
-                .filter(site -> site.status() == WriteSite.Status.ALLOWED && jobStatements.hasNoEpoch(site.table()))
-                .map(site -> JobStatements.standingFor(site).through(Optional.of(how)))
-                .distinct()
-                .toList();
-    }
-
     /** The callers of a statement are followed through its method, so without one no annotation can settle it. */
     private CheckResult withoutMethod(MapperStatement statement, CheckResult found) {
         String fix = "The interface does not declare " + statement.method() + ". Declare that method, so that its"
@@ -286,8 +253,8 @@ final class MapperCheck {
      */
     private CheckResult checkWithMethod(MapperStatement statement, ParsedSql variant, JavaPlace method) {
         List<Provenance> epochs = new ArrayList<>();
-        Provenance.OfParameters recorded = (name, ordinal) -> {
-            Provenance source = Provenance.in(method.bindings(), name, ordinal);
+        Bindings recorded = (name, ordinal) -> {
+            Provenance source = method.bindings().boundTo(name, ordinal);
             epochs.add(source);
             return source;
         };

@@ -1,5 +1,6 @@
 package dev.fencing.driver.find;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.driver.Progress;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.LoadedModule;
@@ -14,10 +15,8 @@ import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.report.Counted;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JobStep;
 import dev.fencing.rule.NamedWrite;
@@ -120,7 +119,7 @@ public final class ProgramCheck {
     public Map<LoadedModule, Found> run(Protocols protocols) {
         last = Optional.of(protocols);
         EpochCounters counters = counters();
-        FenceChecker checker = InternalAccess.withCounters(new FenceChecker(declarations, today), counters);
+        SqlChecker checker = new SqlChecker(declarations, today).withCounters(counters);
         progress.now("reading the schema from migrations");
         for (LoadedModule module : program.judged()) {
             schemas.computeIfAbsent(module, key -> new MigrationCheck(module.inputs(), checker).schema());
@@ -128,8 +127,7 @@ public final class ProgramCheck {
         SharedWork.Known known = known(checker, counters);
         ProtocolView view = new ProtocolView(program, group);
         protocols.locateBy(view::line);
-        Map<LoadedModule, Found> found = InternalAccess.of(
-                        InternalAccess.engine(checker).addingTo(protocols))
+        Map<LoadedModule, Found> found = checker.addingTo(protocols)
                 .acrossStatements(each -> check(each, known));
         known.selfContained().addAll(sources.selfContained());
         if (!declarations.claims().isEmpty()) {
@@ -142,7 +140,7 @@ public final class ProgramCheck {
         return found;
     }
 
-    private SharedWork.Known known(FenceChecker checker, EpochCounters counters) {
+    private SharedWork.Known known(SqlChecker checker, EpochCounters counters) {
         SharedWork.Known known = work.of(program, declarations, counters, () -> {
             Schema shared = sharedSchema(checker);
             return new SharedWork.Known(shared, IndirectCheck.of(program.read(), declarations, checker, shared));
@@ -217,7 +215,7 @@ public final class ProgramCheck {
     }
 
     /** Java code runs on the schema that the migrations of all modules leave. */
-    private Schema sharedSchema(FenceChecker checker) {
+    private Schema sharedSchema(SqlChecker checker) {
         Schema schema = Schema.unknown();
         boolean isFirst = true;
         for (LoadedModule module : program.read()) {
@@ -230,12 +228,12 @@ public final class ProgramCheck {
         return schema;
     }
 
-    private Map<LoadedModule, Found> check(FenceChecker checker, SharedWork.Known known) {
+    private Map<LoadedModule, Found> check(SqlChecker checker, SharedWork.Known known) {
         IndirectCheck indirect = known.indirect();
         Map<String, JavaPlace> methods = statements().findAny().isEmpty() ? Map.of() : sources.mapperMethods();
         Map<LoadedModule, List<CheckResult>> results = new LinkedHashMap<>();
         List<MapperCheck.Result> mappers = new ArrayList<>();
-        FenceChecker ofCode = indirect.inform(checker.knowing(known.schema()));
+        SqlChecker ofCode = indirect.inform(checker.withSchema(known.schema()));
         if (!methods.isEmpty() && !declarations.claims().isEmpty()) {
             sources.followLocks(
                     declarations,
@@ -245,7 +243,7 @@ public final class ProgramCheck {
                     MapperStatement.unreliable(statements().toList()));
         }
         for (LoadedModule module : program.judged()) {
-            FenceChecker afterwards = indirect.inform(checker.knowing(schema(module)));
+            SqlChecker afterwards = indirect.inform(checker.withSchema(schema(module)));
             MapperCheck.Result own = new MapperCheck(
                             afterwards, declarations, methods, sources.checkedTypes(), sources::runsOnlyInJobs)
                     .check(module.inputs().statements(), List.of());
@@ -307,7 +305,7 @@ public final class ProgramCheck {
 
     /** @param afterwards a checker that knows the schema after the module's migrations */
     private List<CheckResult> otherThanJava(
-            LoadedModule module, FenceChecker checker, FenceChecker afterwards, CheckResult mappers) {
+            LoadedModule module, SqlChecker checker, SqlChecker afterwards, CheckResult mappers) {
         Inputs inputs = module.inputs().withoutScripts(module.overrides().excludedPaths());
         List<CheckResult> results = new ArrayList<>();
         progress.now("checking migrations");
@@ -324,7 +322,7 @@ public final class ProgramCheck {
         return results;
     }
 
-    private JavaSources.Checked java(FenceChecker checker, List<MapperCheck.Result> mappers, List<NamedWrite> named) {
+    private JavaSources.Checked java(SqlChecker checker, List<MapperCheck.Result> mappers, List<NamedWrite> named) {
         Set<String> withUpdateCount = new HashSet<>();
         Map<String, List<TableName>> leftToCallers = new HashMap<>();
         for (MapperCheck.Result each : mappers) {
@@ -386,7 +384,7 @@ public final class ProgramCheck {
         return schemas.getOrDefault(module, Schema.unknown());
     }
 
-    private MigrationCheck migrations(LoadedModule module, FenceChecker checker) {
+    private MigrationCheck migrations(LoadedModule module, SqlChecker checker) {
         return new MigrationCheck(module.inputs(), checker, module.config().dialect(), leaseTable(module));
     }
 

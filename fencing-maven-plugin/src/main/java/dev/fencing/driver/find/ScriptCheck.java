@@ -1,8 +1,7 @@
 package dev.fencing.driver.find;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.context.CommentStyle;
 import dev.fencing.rule.context.SqlOrigin;
@@ -28,12 +27,12 @@ final class ScriptCheck {
 
     private ScriptCheck() {}
 
-    static CheckResult of(List<SqlSource> scripts, FenceChecker checker, Consumer<String> progress) {
+    static CheckResult of(List<SqlSource> scripts, SqlChecker checker, Consumer<String> progress) {
         Function<SqlSource, CheckResult> check = script -> {
             progress.accept(script.path());
             return of(script, checker);
         };
-        boolean isParallel = !InternalAccess.engine(checker).collectsStatements()
+        boolean isParallel = !checker.collectsStatements()
                 && scripts.stream().allMatch(script -> script.text().length() <= LONGEST_IN_PARALLEL);
         return SharedAllowances.of(
                 scripts,
@@ -53,11 +52,11 @@ final class ScriptCheck {
         return ForkJoinTask.invokeAll(tasks).stream().map(ForkJoinTask::join).toList();
     }
 
-    private static CheckResult of(SqlSource script, FenceChecker checker) {
+    private static CheckResult of(SqlSource script, SqlChecker checker) {
         boolean binds = SqlFiles.hasSqlExtension(script.path())
                 || BINDING.matcher(script.path()).find();
         CommentStyle style = isOneLineCommand(script) ? CommentStyle.SHELL : CommentStyle.SQL;
-        return InternalAccess.engine(checker)
+        return checker
                 .script(script, binds ? new SqlOrigin.Script(style) : new SqlOrigin.Command(style));
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.guard.check;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.check.Refused.Runner;
@@ -7,7 +8,6 @@ import dev.fencing.input.DialectByPath;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
 import dev.fencing.migration.check.MigrationCheck;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.context.DeclaredTables;
@@ -41,7 +41,7 @@ public final class GuardedRuns {
 
     /** @param javaWrites the writes that Java sources are allowed to make */
     public GuardedRuns(Inputs inputs, Declarations declarations, List<WriteSite> javaWrites) {
-        Schema schema = new MigrationCheck(inputs, new FenceChecker(declarations)).schema();
+        Schema schema = new MigrationCheck(inputs, new SqlChecker(declarations)).schema();
         Set<String> names = new HashSet<>(TableResolver.relevantNames(new DeclaredTables(declarations), schema));
         names.addAll(SessionMarks.WORDS);
         names.addAll(List.of("trigger", "function", "commit"));

@@ -5,11 +5,9 @@ import dev.fencing.input.file.Step;
 import dev.fencing.input.file.Step.Overtaking;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.Indirection;
-import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
@@ -51,13 +49,13 @@ public final class MigrationCheck {
             Rule.UnfencedAcknowledgement);
 
     private final Inputs inputs;
-    private final FenceChecker checker;
+    private final SqlChecker checker;
 
     private final String dialect;
     private final Optional<TableName> leaseTable;
     private final IdentityHashMap<List<Step>, Optional<TableName>> leaseTables = new IdentityHashMap<>();
 
-    public MigrationCheck(Inputs inputs, FenceChecker checker) {
+    public MigrationCheck(Inputs inputs, SqlChecker checker) {
         this(inputs, checker, "auto", Optional.empty());
     }
 
@@ -65,7 +63,7 @@ public final class MigrationCheck {
      * @param dialect the value of {@code fencing.dialect}
      * @param leaseTable the table with which protection starts; empty if no table has {@code requestsMayWrite}
      */
-    public MigrationCheck(Inputs inputs, FenceChecker checker, String dialect, Optional<TableName> leaseTable) {
+    public MigrationCheck(Inputs inputs, SqlChecker checker, String dialect, Optional<TableName> leaseTable) {
         this.leaseTable = leaseTable;
         this.dialect = dialect.strip().toLowerCase(Locale.ROOT);
         this.inputs = inputs;
@@ -83,7 +81,7 @@ public final class MigrationCheck {
         for (List<Step> history : inputs.histories()) {
             // Another order of the same migrations leaves the same schema.
             if (reordering(history).isEmpty()) {
-                schema = checker.knowing(schema).schemaAfter(migrations(history));
+                schema = checker.withSchema(schema).schemaAfter(migrations(history));
             }
         }
         return schema;
@@ -112,7 +110,7 @@ public final class MigrationCheck {
             Map<String, Overtaking> doubts = doubts(history);
             if (!doubts.isEmpty()) {
                 results.addOld(
-                        engine().history(
+                        checker.history(
                                         history.stream()
                                                 .map(step -> new Migration(
                                                         step.name(),
@@ -147,7 +145,7 @@ public final class MigrationCheck {
             if (history.stream().allMatch(step -> step.javaFiles().isEmpty())) {
                 continue;
             }
-            List<Set<TableName>> tables = engine().protectedTables(migrations(history), leaseTableOf(history));
+            List<Set<TableName>> tables = checker.protectedTables(migrations(history), leaseTableOf(history));
             Map<String, Step> starts = starts(history);
             for (int i = 0; i < history.size(); i++) {
                 for (String path : history.get(i).javaFiles()) {
@@ -193,7 +191,7 @@ public final class MigrationCheck {
     /** Returns the migration that starts each table's protection, if one does. */
     private Map<String, Step> starts(List<Step> history) {
         Map<String, Step> starts = new HashMap<>();
-        engine().timeline(migrations(history), leaseTableOf(history))
+        checker.timeline(migrations(history), leaseTableOf(history))
                 .starts()
                 .forEach((table, index) -> starts.put(table.name().toString(), history.get(index)));
         return starts;
@@ -218,7 +216,7 @@ public final class MigrationCheck {
                     .filter(MigrationCheck::hasKnownPredecessors)
                     .toList();
             return leaseTable.filter(
-                    name -> engine().timeline(migrations(ordered), leaseTable).waitsForLeaseTable());
+                    name -> checker.timeline(migrations(ordered), leaseTable).waitsForLeaseTable());
         });
     }
 
@@ -259,13 +257,9 @@ public final class MigrationCheck {
                 .withFix(finding.fixKind(), finding.fix().and(Fix.Caller.ANY, why.remedy()));
     }
 
-    private SqlChecker engine() {
-        return InternalAccess.engine(checker);
-    }
-
     /** The epoch column is added only for the configured database, so the folders of the others need not have it. */
     private CheckResult check(List<Step> history, Optional<TableName> lease) {
-        CheckResult result = engine().history(migrations(history), lease);
+        CheckResult result = checker.history(migrations(history), lease);
         Set<String> folders = vendorFolders(history);
         boolean ofAnother = !folders.isEmpty()
                 && !folders.contains(dialect)

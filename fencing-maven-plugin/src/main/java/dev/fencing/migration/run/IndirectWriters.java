@@ -1,5 +1,6 @@
 package dev.fencing.migration.run;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.find.IndirectCheck;
@@ -10,7 +11,6 @@ import dev.fencing.migration.run.MigrationTargets.Loaded;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.schema.Schema;
@@ -67,7 +67,7 @@ final class IndirectWriters {
     }
 
     private static boolean hasParents(Loaded module, List<LoadedModule> all) {
-        FenceChecker checker = new FenceChecker(module.declarations());
+        SqlChecker checker = new SqlChecker(module.declarations());
         Schema schema = new MigrationCheck(module.inputs(), checker).schema();
         return !IndirectCheck.of(all, module.declarations(), checker, schema)
                 .writes()

@@ -1,5 +1,6 @@
 package dev.fencing.driver.find;
 
+import dev.fencing.driver.TestConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.driver.CheckConfig;
@@ -23,11 +24,11 @@ final class GuardedTablesTest {
                 CREATE TRIGGER zz_fencing_guard_insert BEFORE INSERT ON ledger FOR EACH ROW EXECUTE FUNCTION f();
                 """);
         Files.writeString(db.resolve("V2__removal.sql"), "DROP TRIGGER zz_fencing_guard_insert ON ledger;");
-        CheckConfig config = CheckConfig.in(folder)
+        TestConfig config = TestConfig.in(folder)
                 .withTables("account:-:TRANSACTION,ledger:-:TRANSACTION,seat:-:TRANSACTION", "")
                 .withMigrations("db");
 
-        try (Build build = new Build(List.of(ModuleConfig.alone(config)))) {
+        try (Build build = new Build(List.of(ModuleConfig.alone(config.build())))) {
             assertThat(ProgramCheck.guardedTables(
                             build.modules(), build.declarations(build.modules().get(0))))
                     .containsExactly("account");

@@ -127,7 +127,7 @@ final class MigrationFixesTest {
     }
 
     private static List<Finding> check(DatabaseServer server, TemporaryProject project) {
-        return CheckRun.of(project.config().withTables(TABLES, "").withDialect(server.dialect())).findings().stream()
+        return project.config().withTables(TABLES, "").withDialect(server.dialect()).check().findings().stream()
                 .map(ReportedFinding::finding)
                 .toList();
     }

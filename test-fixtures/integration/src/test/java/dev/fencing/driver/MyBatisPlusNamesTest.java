@@ -80,7 +80,7 @@ final class MyBatisPlusNamesTest {
                     "src/main/java/shop/Model.java",
                     MODEL.replace("class " + name + " ", "@dev.fencing.annotations.FencedTable class " + name + " ")
                             + "interface Mapper extends BaseMapper<" + name + "> {}");
-            try (Build build = Build.complete(List.of(ModuleConfig.alone(project.config())))) {
+            try (Build build = Build.complete(List.of(ModuleConfig.alone(project.config().build())))) {
                 assertThat(build.declarations(build.modules().get(0)).names())
                         .as(name)
                         .containsExactly(TableName.of(real.get(i)));
@@ -104,7 +104,7 @@ final class MyBatisPlusNamesTest {
                         }
                         """);
 
-        assertThat(SurveyRun.of(List.of(ModuleConfig.alone(project.config())), line -> {})
+        assertThat(SurveyRun.of(List.of(ModuleConfig.alone(project.config().build())), line -> {})
                         .tables())
                 .map(Survey.Table::name)
                 .containsExactly("t_coupon");

@@ -99,16 +99,16 @@ final class RealNamesTest {
                 .withEntity("Wallet", "@Entity")
                 .with("src/main/java/Prefixing.java", "class Prefixing extends PhysicalNamingStrategyStandardImpl {}")
                 .with("~/db/migration/V1__init.sql", "CREATE TABLE t_wallet (id INT);");
-        assertThat(CheckRun.of(project.config()).coverage().notes()).anyMatch(note -> note.contains("Prefixing.java"));
+        assertThat(project.config().check().coverage().notes()).anyMatch(note -> note.contains("Prefixing.java"));
 
         project.with("~/db/migration/V1__init.sql", "CREATE TABLE wallet (id INT);");
-        assertThat(CheckRun.of(project.config()).coverage().notes()).isEmpty();
+        assertThat(project.config().check().coverage().notes()).isEmpty();
     }
 
     @Test
     void onlyTheConfiguredDatabaseNeedsTheEpochColumn() throws IOException {
         String create = "CREATE TABLE inventory (id INT);";
-        CheckConfig config = new TemporaryProject(folder)
+        TestConfig config = new TemporaryProject(folder)
                 .with("~/db/migration/mysql/V1__init.sql", create)
                 .with("~/db/migration/postgresql/V1__init.sql", create)
                 .with(
@@ -117,9 +117,9 @@ final class RealNamesTest {
                 .config()
                 .withTables("inventory", "");
 
-        assertThat(CheckRun.of(config.withDialect("postgresql")).findings()).isEmpty();
-        assertThat(CheckRun.of(config.withDialect("mysql")).findings()).hasSize(1);
-        assertThat(CheckRun.of(config).findings()).hasSize(1);
+        assertThat(config.withDialect("postgresql").check().findings()).isEmpty();
+        assertThat(config.withDialect("mysql").check().findings()).hasSize(1);
+        assertThat(config.check().findings()).hasSize(1);
     }
 
     @Test
@@ -213,7 +213,7 @@ final class RealNamesTest {
                 .with("~/db/migration/V1__init.sql", "CREATE TABLE " + table + " (id BIGINT PRIMARY KEY);");
         MigrationRun.of(
                 List.of(new BuildModule(
-                        project.config().withDialect("h2"), () -> new Dependencies(List.of(), List.of()))),
+                        project.config().withDialect("h2").build(), () -> new Dependencies(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
         DataSource database = new DriverManagerDataSource("jdbc:h2:" + folder.resolve("shop") + options);

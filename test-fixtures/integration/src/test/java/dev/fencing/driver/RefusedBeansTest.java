@@ -92,12 +92,12 @@ final class RefusedBeansTest {
         TemporaryProject project = new TemporaryProject(folder)
                 .with("~/db/migration/V1__init.sql", "CREATE TABLE wallet (id INT);")
                 .with("src/main/java/Shop.java", SOURCE);
-        CheckConfig config =
+        TestConfig config =
                 project.config().withTables("wallet:-:TRANSACTION", "").withDialect("postgresql");
-        BaselineRun.write(List.of(ModuleConfig.alone(config)), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
         MigrationRun.of(
-                List.of(new BuildModule(config, () -> Dependencies.NONE)), MigrationOptions.NONE, LocalDateTime.MIN);
-        Set<String> named = CheckRun.of(config).findings().stream()
+                List.of(new BuildModule(config.build(), () -> Dependencies.NONE)), MigrationOptions.NONE, LocalDateTime.MIN);
+        Set<String> named = config.check().findings().stream()
                 .filter(each -> each.rule() == Rule.RefusedWrite)
                 .flatMap(each -> Pattern.compile(" in \\w+\\.(\\w+)")
                         .matcher(each.finding().message())

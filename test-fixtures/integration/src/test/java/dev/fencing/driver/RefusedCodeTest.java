@@ -85,13 +85,13 @@ final class RefusedCodeTest {
                 fenced("UPDATE shelf SET n = 1, writer_epoch = ? WHERE writer_epoch < ?", "s.setLong(2, epoch);"));
         methods.put("fencedDelete", fenced("DELETE FROM shelf WHERE writer_epoch < ?", "EPOCH"));
         TemporaryProject project = new TemporaryProject(folder).with("~/db/migration/V1__init.sql", SCHEMA);
-        CheckConfig config = project.config()
+        TestConfig config = project.config()
                 .withTables("wallet:-:TRANSACTION,shelf,note:writer_epoch:REENTRANT", "")
                 .withDialect(dialect);
         write(project, "", "");
-        BaselineRun.write(List.of(ModuleConfig.alone(config)), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
         MigrationRun.Result migration = MigrationRun.of(
-                List.of(new BuildModule(config, () -> new Dependencies(List.of(), List.of()))),
+                List.of(new BuildModule(config.build(), () -> new Dependencies(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
         List<Finding> refusals = refusals(config);
@@ -130,14 +130,14 @@ final class RefusedCodeTest {
                 "MERGE INTO shelf s USING wallet w ON s.id = w.id WHEN MATCHED THEN UPDATE SET n = w.n",
                 "DELETE FROM shelf WHERE id = 1");
         TemporaryProject project = new TemporaryProject(folder).with("~/db/migration/V1__init.sql", SCHEMA);
-        CheckConfig config = project.config()
+        TestConfig config = project.config()
                 .withTables("shelf,note:writer_epoch:REENTRANT", "")
                 .withDialect("postgresql");
         unfenced.forEach(sql -> methods.put("fenced" + unfenced.indexOf(sql), binding(sql)));
         write(project, "", "");
         MigrationRun.of(
-                List.of(new BuildModule(config, () -> Dependencies.NONE)), MigrationOptions.NONE, LocalDateTime.MIN);
-        List<String> printed = CheckRun.of(config).findings().stream()
+                List.of(new BuildModule(config.build(), () -> Dependencies.NONE)), MigrationOptions.NONE, LocalDateTime.MIN);
+        List<String> printed = config.check().findings().stream()
                 .filter(each -> each.rule() == Rule.MissingEpochPredicate)
                 .map(each -> each.finding().remedy().orElseThrow().replaceAll("\\s+", " "))
                 .toList();
@@ -153,7 +153,7 @@ final class RefusedCodeTest {
                     .load()
                     .migrate();
 
-            assertThat(CheckRun.of(config).findings())
+            assertThat(config.check().findings())
                     .map(ReportedFinding::rule)
                     .containsOnly(Rule.RefusedWrite, Rule.UnfencedInsert);
             assertThat(refused(database)).containsExactly("fenced4").isEqualTo(named(refusals(config)));
@@ -163,18 +163,18 @@ final class RefusedCodeTest {
     @Test
     void oneBaselineAcceptsAWriteAndItsRefusal() throws Exception {
         TemporaryProject project = new TemporaryProject(folder).with("~/db/migration/V1__init.sql", SCHEMA);
-        CheckConfig config = project.config().withTables("shelf", "").withDialect("postgresql");
+        TestConfig config = project.config().withTables("shelf", "").withDialect("postgresql");
         methods.put("clear", "METHOD { c.createStatement().executeUpdate(\"DELETE FROM shelf\"); }");
         write(project, "", "");
         MigrationRun.of(
-                List.of(new BuildModule(config, () -> new Dependencies(List.of(), List.of()))),
+                List.of(new BuildModule(config.build(), () -> new Dependencies(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
 
-        BaselineRun.write(List.of(ModuleConfig.alone(config)), line -> {});
+        BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
 
-        assertThat(CheckRun.of(config).findings()).isEmpty();
-        assertThat(CheckRun.of(config).baselined()).map(ReportedFinding::rule).contains(Rule.RefusedWrite);
+        assertThat(config.check().findings()).isEmpty();
+        assertThat(config.check().baselined()).map(ReportedFinding::rule).contains(Rule.RefusedWrite);
     }
 
     /** Returns a method that binds the epoch to every parameter of a statement. */
@@ -218,8 +218,8 @@ final class RefusedCodeTest {
         Javac.withoutChecks(folder.resolve("classes"), List.of(folder.resolve("src/main/java/Shop.java")));
     }
 
-    private static List<Finding> refusals(CheckConfig config) {
-        return CheckRun.of(config).findings().stream()
+    private static List<Finding> refusals(TestConfig config) {
+        return config.check().findings().stream()
                 .map(ReportedFinding::finding)
                 .filter(each -> each.rule() == Rule.RefusedWrite)
                 .toList();

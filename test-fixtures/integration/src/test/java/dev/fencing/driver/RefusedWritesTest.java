@@ -195,7 +195,7 @@ final class RefusedWritesTest {
                 .with("src/test/resources/db/migration/V900__samples.sql", WRITE);
 
         List<String> steps = RefusedWrites.byNewGuards(
-                project.config(),
+                project.config().build(),
                 TableOptions.parse(TABLES, ""),
                 List.of("postgresql"),
                 List.of(project.resources().resolve("db/migration/V2__fencing.sql")));
@@ -347,7 +347,7 @@ final class RefusedWritesTest {
     }
 
     private static List<Finding> findings(TemporaryProject project) {
-        return CheckRun.of(project.config().withTables(TABLES, "")).findings().stream()
+        return project.config().withTables(TABLES, "").check().findings().stream()
                 .map(ReportedFinding::finding)
                 .toList();
     }

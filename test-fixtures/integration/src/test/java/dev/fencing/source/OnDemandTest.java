@@ -1,12 +1,11 @@
 package dev.fencing.source;
 
+import dev.fencing.code.resolve.ClasspathLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
-import dev.fencing.code.Outside;
 import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Method;
@@ -252,10 +251,10 @@ final class OnDemandTest {
     }
 
     private static JavaChecker checker(List<SourceFile> files, Declarations options) {
-        Module module = Module.of(files, Outside.unknown());
+        Module module = Module.of(files, ClasspathLookup.none());
         return new JavaChecker(
                 module,
-                options.and(TableDeclarations.in(ConfiguredModule.index(module))),
+                options.and(TableDeclarations.in(module.index())),
                 LocalDate.of(2026, 1, 1),
                 true);
     }

@@ -19,7 +19,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.Lambdas;
 import dev.fencing.code.value.Callee;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

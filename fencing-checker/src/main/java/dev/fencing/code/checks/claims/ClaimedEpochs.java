@@ -11,7 +11,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.proof.claim.EpochQuery;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.sql.BoundValue;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

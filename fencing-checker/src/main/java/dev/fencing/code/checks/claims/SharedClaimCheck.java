@@ -14,7 +14,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;

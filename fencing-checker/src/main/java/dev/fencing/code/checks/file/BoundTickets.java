@@ -8,7 +8,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

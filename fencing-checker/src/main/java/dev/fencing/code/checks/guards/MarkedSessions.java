@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 
 /**
  * Tells whether a write can reach the database in a session that has neither presented an epoch nor declared itself a
- * non-job writer. It proves nothing: a mark anywhere in a method counts for all of that method. This type is internal.
+ * non-job writer. It proves nothing: a mark anywhere in a method counts for all of that method.
  */
 public final class MarkedSessions implements UnmarkedWriters {
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lists the requests, messages and mail that jobs send, which no fence can stop. This type is internal. */
+/** Lists the requests, messages and mail that jobs send, which no fence can stop. */
 public record JobEffects(CallGraph graph) {
 
     /**

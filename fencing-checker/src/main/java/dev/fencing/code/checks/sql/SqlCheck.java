@@ -34,7 +34,7 @@ import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.fix.Repeats;
 import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.message.Messages;
@@ -99,7 +99,7 @@ public record SqlCheck(
         List<Optional<Span>> unknown = new ArrayList<>();
         Set<Span> epochs = new HashSet<>();
         ParsedSql atUse = module.sql().parse(text.atUse());
-        Provenance.OfParameters bindings = (name, ordinal) -> {
+        Bindings bindings = (name, ordinal) -> {
             Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(atUse));
             if (bound.filter(each -> UntracedEpoch.isAssumed(each.source(), body.file(), each.at(), model))
                     .isPresent()) {

@@ -60,7 +60,7 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
         alone.sites().stream()
                 .filter(site -> new NonJobWriters(body.module()).allow(body, use, site))
                 .forEach(site -> ofNonJobWriter(use, site, digest(use, text)));
-        if (!statements.needsJob(alone) || hasAllowance(text, alone) || suppressesUnparsable(use, alone)) {
+        if (!statements.needsJob(alone) || hasAllowance(text, alone) ) {
             return alone;
         }
         CheckResult inJob = sql.inJob().of(body, use, text, notation, knownTableOnly);
@@ -151,14 +151,6 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
                 .anyMatch(allowance -> alone.findings().stream()
                         .flatMap(each -> each.table().stream())
                         .anyMatch(table -> allowance.covers(Names.table(table))));
-    }
-
-    /** Releases up to 0.4.0 reported such a statement instead of its paths, so the suppression covers those. */
-    private boolean suppressesUnparsable(SqlUse use, CheckResult alone) {
-        return alone.findings().stream().anyMatch(each -> each.rule() == Rule.UnparsableSql)
-                && writes.at(use.at())
-                        .filter(at -> Suppressions.cover(orm.graph().annotations(at.member()), Rule.UnparsableSql))
-                        .isPresent();
     }
 
     private boolean isNamedQuery(SqlUse use) {

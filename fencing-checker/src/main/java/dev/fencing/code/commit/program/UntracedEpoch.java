@@ -32,7 +32,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Usages;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

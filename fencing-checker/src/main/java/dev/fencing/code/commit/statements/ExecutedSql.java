@@ -36,7 +36,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.proof.fence.PossibleCheck;
 import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.parse.Commits;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;

@@ -9,7 +9,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
-import dev.fencing.rule.context.Provenance;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.message.Language;
 import dev.fencing.sql.Verbs;
 import dev.fencing.table.FencedTable;

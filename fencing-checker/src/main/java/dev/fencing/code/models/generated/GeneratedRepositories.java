@@ -8,7 +8,6 @@ import java.util.List;
 /**
  * Recognises the class that Hibernate's processor generates for a Jakarta Data repository. Its methods only do what the
  * interface declares, and calls are judged by that declaration, as for a repository that is implemented at run time.
- * This type is internal.
  */
 public final class GeneratedRepositories {
 

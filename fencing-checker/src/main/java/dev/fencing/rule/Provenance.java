@@ -1,9 +1,9 @@
-package dev.fencing.rule.context;
+package dev.fencing.rule;
 
-import dev.fencing.rule.Bindings;
+
 import java.util.Optional;
 
-/** Where a value comes from. The released {@link Bindings.Source} cannot tell the kinds of {@link Other} apart. */
+/** Where a value comes from.  */
 public sealed interface Provenance {
 
     /** The claim's epoch. */
@@ -47,33 +47,6 @@ public sealed interface Provenance {
                 case GIVEN -> "the argument from a caller";
             };
         }
-    }
-
-    /** The bindings that the Java analysis gives to the SQL engine. */
-    interface OfParameters extends Bindings {
-
-        Provenance of(String name, int ordinal);
-
-        @Override
-        default Source boundTo(String name, int ordinal) {
-            Provenance own = of(name, ordinal);
-            if (own instanceof Other other) {
-                return new Source.Other(other.what());
-            }
-            return own instanceof Claim ? new Source.Claim() : new Source.Unknown();
-        }
-    }
-
-    /** Returns that of a parameter, also for the bindings of a program that embeds the checker. */
-    static Provenance in(Bindings bindings, String name, int ordinal) {
-        if (bindings instanceof OfParameters own) {
-            return own.of(name, ordinal);
-        }
-        Bindings.Source source = bindings.boundTo(name, ordinal);
-        if (source instanceof Bindings.Source.Other other) {
-            return new Other(other.what());
-        }
-        return source instanceof Bindings.Source.Claim ? new Claim() : new Unknown();
     }
 
     /**

@@ -1,0 +1,24 @@
+package dev.fencing.source;
+
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.table.Declarations;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks Java sources that have no mapper files or scripts beside them. */
+public final class SourceCheck {
+
+    private SourceCheck() {}
+
+    public static CheckResult of(JavaSources sources, Declarations tables, LocalDate today) {
+        return of(sources, tables, new SqlChecker(tables, today), today);
+    }
+
+    public static CheckResult of(JavaSources sources, Declarations tables, SqlChecker checker, LocalDate today) {
+        return sources.check(tables, checker, today, Set.of(), Map.of(), Map.of(), Set.of(), List.of(), path -> {})
+                .result();
+    }
+}
