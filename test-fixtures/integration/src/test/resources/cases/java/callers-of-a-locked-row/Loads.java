@@ -41,7 +41,7 @@ class Loads {
         return true;
     }
 
-    /** The run of this method joins paths with and without a load, also in the callee. */
+    /** A load on one path of an isolated callee spoils its lock, whoever calls it. */
     @Transactional
     public void inIsolatedCallee(Claim claim, boolean isCached) {
         outcomes.billedAfterLoad(claim, isCached);

@@ -96,8 +96,9 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
     }
 
     /**
-     * Whether a search from a caller could list nothing new below this method: each comparison counts already, and each
-     * check fixes the status, so that no constant of a caller can decide which rows pass.
+     * Whether a search from a caller could list nothing new below this method. A caller's constants only rule out some
+     * of the paths that this search has run. That lists another check only if it rules out a test of the status, so
+     * each comparison must count already, and each path that commits behind one must fix the status.
      */
     boolean hasFoundAll() {
         return !statements.isEmpty()
@@ -144,6 +145,11 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
         mayWrite |= (!call.body().syntax().isUsed(call.call())
                         && !call.body().types().callees().logs(call.call()))
                 || call.targets().stream().anyMatch(each -> model.has(each, Effect.DATABASE));
+    }
+
+    @Override
+    public void skipsStatusTest() {
+        lacksStatus = true;
     }
 
     @Override

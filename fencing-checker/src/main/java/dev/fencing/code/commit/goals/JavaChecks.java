@@ -102,8 +102,8 @@ public final class JavaChecks implements ComparisonJudge {
 
     /**
      * Skips the methods that reach a lock only through isolated methods whose searches have found all. Such a lock ends
-     * before the caller goes on, so the caller has no check of its own. A skipped search could at worst lose a check,
-     * which makes a proof fail.
+     * before the caller goes on, so the caller has no check of its own. No check may be lost here, because the rules
+     * report a weak one only if it is listed.
      */
     private void searchAll() {
         List<Member> candidates = model.graph()

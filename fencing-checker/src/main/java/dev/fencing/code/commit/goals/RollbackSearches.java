@@ -27,6 +27,9 @@ import java.util.function.Predicate;
  * <p>A fault needs a value from an uncommitted claim. If no such value leaves a method, only the code inside can be at
  * fault. If the method is also self-contained, its own search has run all of that code with any arguments, and in a
  * transaction that lasts until it returns. A caller's transaction only lasts longer, which that code cannot notice.
+ *
+ * <p>A value leaves only as a result, an exception or a field, because the interpreter does not carry a callee's
+ * changes of its arguments back to the caller. If it ever does, such a change must let the claim out too.
  */
 final class RollbackSearches {
     private final Prover prover;

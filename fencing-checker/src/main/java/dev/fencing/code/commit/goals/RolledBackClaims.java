@@ -85,6 +85,12 @@ final class RolledBackClaims implements Goal, ComparisonListener {
         return Optional.of(new HashSet<>());
     }
 
+    /** A joined value has the taints of both paths, so no fault is lost. */
+    @Override
+    public boolean mayJoinLoads() {
+        return true;
+    }
+
     @Override
     public boolean needs(Member callee, State state) {
         return (state.marks().contains(new Mark.RolledBack()) || isUncommitted(state))

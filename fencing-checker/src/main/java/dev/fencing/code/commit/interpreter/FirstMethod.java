@@ -66,7 +66,7 @@ record FirstMethod(Interpreter run, Member first) {
                 whole,
                 proxied,
                 self,
-                run.tracker.loaded.atStart(frame),
+                run.tracker.loaded.atStart(frame, run.goal.mayJoinLoads()),
                 (inner, object, state) -> run.method(
                         inner,
                         new Frame.Call(

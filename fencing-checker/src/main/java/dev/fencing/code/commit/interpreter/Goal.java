@@ -36,6 +36,14 @@ public interface Goal {
         return 0;
     }
 
+    /**
+     * Whether paths that differ only in the jobs which the first method's own transaction has loaded may be joined. That
+     * forgets the constants in which they differ, which a proof may need.
+     */
+    default boolean mayJoinLoads() {
+        return false;
+    }
+
     /** Learns of each call, after its operands have been evaluated. */
     default void calling(Invocation call, State state) {}
 

@@ -96,7 +96,10 @@ public final class IsolatedMethods {
                         .noneMatch(this::mayPassCallback);
     }
 
-    /** The parameter of a lambda may be a callback from the code that runs the lambda. */
+    /**
+     * The parameter of a lambda may be a callback from the code that runs the lambda. A callback in a field or a result
+     * does not count, because the interpreter does not follow it there from any caller either.
+     */
     private boolean mayPassCallback(Links.Link link) {
         TypedBody body = model.graph().body(link.caller());
         boolean isInLambda =

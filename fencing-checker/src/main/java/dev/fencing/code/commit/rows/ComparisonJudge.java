@@ -21,6 +21,9 @@ public interface ComparisonJudge {
     /** Whether the table's protocol has a claim check that passes whenever the tests of a row do. */
     boolean judgesCondition(CallStack stack, RowSource source, LockedRow row);
 
+    /** Notes a path that may commit after it has compared a row's epoch, but has left out a test of the status. */
+    default void skipsStatusTest() {}
+
     /** Notes that the first method runs from its start, which it does again if it has learnt something too late. */
     default void restart() {}
 }

@@ -59,9 +59,13 @@ public final class LoadedJobs {
         return count;
     }
 
-    /** Returns the state in which the first method starts, after what its web request has loaded. */
-    public State atStart(Frame frame) {
-        boolean joinsLoads = run.followsRows && run.model.isolation().locksOnlyInCallees(frame.member());
+    /**
+     * Returns the state in which the first method starts, after what its web request has loaded.
+     *
+     * @param mayJoin whether the goal allows {@link Mark.JoinsLoads}
+     */
+    public State atStart(Frame frame, boolean mayJoin) {
+        boolean joinsLoads = mayJoin && run.followsRows && run.model.isolation().locksOnlyInCallees(frame.member());
         State start = joinsLoads ? State.START.marked(new Mark.JoinsLoads()) : State.START;
         return addImplicit(frame, loads -> loads.byRequest(frame.member()), start);
     }

@@ -60,6 +60,14 @@ public final class Rows {
 
     private void written(int row, LockedRow known) {
         run.hooks.entities().ifPresent(each -> each.written(source(row), known));
+        if (known.all(LockedRow.Awaits.class).findAny().isPresent() && mayBeHeld(row, known)) {
+            run.hooks.judge().skipsStatusTest();
+        }
+    }
+
+    private boolean mayBeHeld(int row, LockedRow known) {
+        return known.status().isEmpty()
+                && known.all(LockedRow.Status.class).map(LockedRow.Status::literal).noneMatch(source(row).mapping()::isHeld);
     }
 
     List<Tracked> key(int row, State state) {

@@ -24,9 +24,9 @@ public sealed interface Mark {
     }
 
     /**
-     * Is on all paths of a run whose locks are in the transactions of isolated callees. The loads of its other contexts
-     * then matter to no lock, so {@link Loaded} keeps no paths apart. A joined path has the loads of both, which is
-     * safe because a load can only spoil a lock.
+     * Is on all paths of a run whose locks are in the transactions of isolated callees. No lock is then in the
+     * context of the first method, so what is {@link Loaded} there keeps no paths apart. A joined path has the loads of
+     * both. Those in the callees' own contexts still keep paths apart, because they decide whether a lock counts.
      */
     record JoinsLoads() implements Mark {}
 

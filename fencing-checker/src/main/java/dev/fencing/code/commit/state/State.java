@@ -253,7 +253,8 @@ public record State(
         if (!marks.contains(new Mark.JoinsLoads())) {
             return List.of(key, marks);
         }
-        return List.of(key, unmarked(Mark.Loaded.class::isInstance).marks);
+        State joined = unmarked(mark -> mark instanceof Mark.Loaded loaded && loaded.connection().equals(ConnectionId.THREAD));
+        return List.of(key, joined.marks);
     }
 
     State join(State other) {
