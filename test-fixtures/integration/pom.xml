@@ -465,7 +465,7 @@
                 </executions>
             </plugin>
             <plugin>
-                <!-- Borrows helpers from the tests of two published modules, whose test jars would be published too. -->
+                <!-- Borrows helpers from the tests of three published modules, whose test jars would be published too. -->
                 <artifactId>maven-resources-plugin</artifactId>
                 <executions>
                     <execution>
@@ -477,6 +477,12 @@
                         <configuration>
                             <outputDirectory>${project.build.directory}/generated-test-sources/helpers</outputDirectory>
                             <resources>
+                                <resource>
+                                    <directory>../../fencing-checker/src/test/java</directory>
+                                    <includes>
+                                        <include>**/Edits.java</include>
+                                    </includes>
+                                </resource>
                                 <resource>
                                     <directory>../../fencing-maven-plugin/src/test/java</directory>
                                     <includes>

@@ -191,7 +191,7 @@ public final class BaselineMatcher {
                 .filter(each -> each.start().isPresent())
                 .map(each -> each.inPlace().entry())
                 .toList();
-        boolean namesAll = finding.paths().isEmpty()
+        boolean namesAll = finding.evidence().paths().isEmpty()
                 || missing.stream()
                         .map(BaselineEntry::owner)
                         .allMatch(each -> !each.isJob() || finding.message().contains(each.method()));
@@ -229,17 +229,17 @@ public final class BaselineMatcher {
      * foreign keys and triggers, of which {@code failing} holds the unaccepted ones.
      */
     public boolean isAcceptedElsewhere(Finding finding, Set<String> failing) {
-        List<Optional<Indirection>> writes = finding.paths()
+        List<Optional<Indirection>> writes = finding.evidence().paths()
                 .map(paths -> open.containsKey(finding)
                         ? open(finding).stream()
                                 .flatMap(each -> each.path().stream())
                                 .map(PathIdentity::write)
                         : paths.writes().stream())
                 .map(all -> all.map(CallPaths.Write::indirection).toList())
-                .orElseGet(() -> List.of(finding.indirection()));
+                .orElseGet(() -> List.of(finding.evidence().indirection()));
         return !writes.isEmpty()
                 && writes.stream()
-                        .allMatch(each -> each.filter(Indirection::isWrite)
+                        .allMatch(each -> each.filter(Indirection.IndirectWrite.class::isInstance)
                                 .filter(how -> ((how.links().isEmpty()
                                                         || !how.setUps().isEmpty())
                                                 && how.setUps().stream().allMatch(legacy::isListed))
@@ -351,7 +351,7 @@ public final class BaselineMatcher {
                     && pair.occurrence()
                             .finding()
                             .finding()
-                            .code()
+                            .identity().code()
                             .flatMap(CodeSummary::jobs)
                             .isPresent();
         };

@@ -35,7 +35,7 @@ public final class Fingerprints {
         Stream<String> head = Stream.of(
                 finding.rule().id(),
                 finding.table().orElse(""),
-                finding.statement().map(StatementDigest::hash).orElse(""));
+                finding.identity().statement().map(StatementDigest::hash).orElse(""));
         return new Fingerprint(
                 finding,
                 text,
@@ -63,11 +63,11 @@ public final class Fingerprints {
         if (java.isPresent()) {
             // SQL that a library generates, or that has parts computed at run time, does not show which rows it writes.
             boolean literal =
-                    finding.statement().filter(StatementDigest::complete).isPresent()
+                    finding.identity().statement().filter(StatementDigest::complete).isPresent()
                             && java.get().isLiteral(start);
             return literal ? Stream.empty() : java.get().statement(start, end);
         }
-        if (finding.statement().isPresent()) {
+        if (finding.identity().statement().isPresent()) {
             return Stream.empty();
         }
         // A finding without a range is about the whole file.

@@ -20,7 +20,7 @@ final class FormerFindings {
      * belong to a copy of the statement which was always read correctly.
      */
     static List<Finding> of(Finding finding) {
-        StatementDigest sql = finding.statement().orElse(null);
+        StatementDigest sql = finding.identity().statement().orElse(null);
         if (sql == null) {
             return List.of(finding);
         }

@@ -100,7 +100,7 @@ final class LegacyMatcher {
         findings.forEach(this::takeOwn);
         List<PathIdentity> identities = findings.stream()
                 .map(Fingerprint::finding)
-                .flatMap(finding -> finding.paths().stream().flatMap(paths -> PathIdentity.of(finding, paths).stream()))
+                .flatMap(finding -> finding.evidence().paths().stream().flatMap(paths -> PathIdentity.of(finding, paths).stream()))
                 .toList();
         for (PathIdentity each : identities) {
             each.write().indirection().ifPresent(how -> how.setUps().forEach(this::isListed));
@@ -123,7 +123,7 @@ final class LegacyMatcher {
     void keepUnless(Predicate<BaselineEntry> checked) {
         Set<BaselineEntry> exact = new HashSet<>();
         accepted.forEach((finding, entries) -> {
-            if (!view.mayLackJobs() || finding.code().flatMap(CodeSummary::jobs).isEmpty()) {
+            if (!view.mayLackJobs() || finding.identity().code().flatMap(CodeSummary::jobs).isEmpty()) {
                 exact.addAll(entries);
             }
         });
@@ -166,23 +166,23 @@ final class LegacyMatcher {
         Optional<BaselineEntry> entry = takeInAnyReading(fingerprint)
                 .or(() -> takeOfKotlinString(finding))
                 .or(() -> takeAsUnverifiable(fingerprint))
-                .or(() -> finding.paths().isEmpty()
-                                && finding.statement().isPresent()
-                                && wasMisread(finding, finding.statement().get(), fingerprint.text())
+                .or(() -> finding.evidence().paths().isEmpty()
+                                && finding.identity().statement().isPresent()
+                                && wasMisread(finding, finding.identity().statement().get(), fingerprint.text())
                         ? takeByLine(
                                 names.apply(finding.path()),
                                 List.of(finding.rule(), Rule.MissingEpochPredicate, Rule.UnverifiableWrite),
                                 fingerprint.line(),
                                 "")
                         : Optional.empty());
-        if (finding.paths().isPresent()) {
+        if (finding.evidence().paths().isPresent()) {
             entry.ifPresent(each -> taken.put(new Request(place(finding), rules(finding)), entry));
         } else if (entry.isPresent()) {
             accepted.put(finding, List.of(entry.get()));
             listedPlaces.put(place(finding), entry.get());
             // The entry of a foreign key stands for all writes through it, including later ones.
-            finding.indirection()
-                    .filter(each -> each.role() == Indirection.Role.FOLLOWED_LINK)
+            finding.evidence().indirection()
+                    .filter(Indirection.FollowedLink.class::isInstance)
                     .ifPresent(any -> kept.add(entry.get()));
         }
     }
@@ -205,8 +205,8 @@ final class LegacyMatcher {
     /** Releases up to 0.7.0 could not read the name of a table after {@code {h-schema}}. */
     private Optional<BaselineEntry> takeAsUnverifiable(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
-        boolean mayBeListed = finding.paths().isEmpty()
-                && finding.statement().filter(sql -> sql.text().contains("{h-")).isPresent();
+        boolean mayBeListed = finding.evidence().paths().isEmpty()
+                && finding.identity().statement().filter(sql -> sql.text().contains("{h-")).isPresent();
         return mayBeListed
                 ? take(new Fingerprints(finding.path(), fingerprint.text()).of(finding.as(Rule.UnverifiableWrite)))
                 : Optional.empty();
@@ -216,8 +216,8 @@ final class LegacyMatcher {
     private Optional<BaselineEntry> takeOfKotlinString(Finding finding) {
         if (!finding.path().endsWith(".kt")
                 || finding.rule() != Rule.UnfencedWrite
-                || finding.statement().isEmpty()
-                || finding.paths().isPresent()) {
+                || finding.identity().statement().isEmpty()
+                || finding.evidence().paths().isPresent()) {
             return Optional.empty();
         }
         Fingerprints file = new Fingerprints(finding.path(), "");

@@ -76,7 +76,7 @@ record Occurrence(
 
     /** Returns the summary of its write, if that is in Java or Kotlin. */
     Optional<CodeSummary> code() {
-        return path.flatMap(each -> each.write().write().at().code());
+        return path.flatMap(each -> each.write().write().at().identity().code());
     }
 
     /** Returns the calls from its entry point to its write. */

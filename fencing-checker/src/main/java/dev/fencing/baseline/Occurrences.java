@@ -54,7 +54,7 @@ final class Occurrences {
 
     Stream<Occurrence> of(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
-        return finding.paths()
+        return finding.evidence().paths()
                 .map(paths -> PathIdentity.of(finding, paths).stream().flatMap(each -> ofPath(fingerprint, each)))
                 .orElseGet(() -> ofFinding(fingerprint).flatMap(this::withPartners));
     }
@@ -65,7 +65,7 @@ final class Occurrences {
      */
     private Stream<Occurrence> withPartners(Occurrence own) {
         BaselineEntry entry = own.entry();
-        Optional<Interleaving> order = own.finding().finding().order();
+        Optional<Interleaving> order = own.finding().finding().evidence().order();
         if (order.isEmpty()
                 || !entry.owner().isOfFinding()
                 || (fingerprints.contains(entry.fingerprint())
@@ -104,7 +104,7 @@ final class Occurrences {
         String table = finding.table().orElse("");
         Statement statement = statement(table, finding, fingerprint.quotableText(), fingerprint::current);
         Position position = new Position("", "", 0, statement.source(), statement.start());
-        String member = finding.code().map(CodeSummary::member).orElse("");
+        String member = finding.identity().code().map(CodeSummary::member).orElse("");
         BiFunction<String, String, Occurrence> own = (callers, writer) -> new Occurrence(
                 entry(finding.path(), finding, table, statement, new Owner(callers, "", writer, statement.source())),
                 position,
@@ -114,14 +114,14 @@ final class Occurrences {
                 Optional.empty(),
                 Optional.empty());
         Occurrence forAnyCaller = own.apply(Owner.ANY_CALLER, member);
-        if (finding.code().isEmpty()) {
+        if (finding.identity().code().isEmpty()) {
             return Stream.of(migrations
                     .computeIfAbsent(finding.path(), path -> new Migrations(fingerprint.text()))
                     .changeSet(finding.start())
                     .map(changeSet -> own.apply(Owner.ANY_CALLER, changeSet).replacing(forAnyCaller))
                     .orElse(forAnyCaller));
         }
-        Optional<List<CallPaths.Entry>> starts = finding.code().get().jobs();
+        Optional<List<CallPaths.Entry>> starts = finding.identity().code().get().jobs();
         if (starts.isEmpty()) {
             return Stream.of(forAnyCaller);
         }
@@ -189,12 +189,12 @@ final class Occurrences {
 
     /** @param otherwise the hash of version 2, which depends on no name outside Java and Kotlin */
     private Statement statement(String table, Finding at, CharSequence source, Supplier<String> otherwise) {
-        Optional<CodeSummary> code = at.code().filter(each -> !each.hash().isEmpty());
+        Optional<CodeSummary> code = at.identity().code().filter(each -> !each.hash().isEmpty());
         String today = hash(inBaseline(table), code.map(CodeSummary::hash).orElseGet(otherwise));
         return new Statement(
                 formerFingerprints(table, at).findFirst().orElse(today),
                 code.map(CodeSummary::sql)
-                        .or(() -> at.statement().map(StatementDigest::text))
+                        .or(() -> at.identity().statement().map(StatementDigest::text))
                         .filter(sql -> !sql.isEmpty())
                         .map(sql -> BaselineEntry.printable(sql.replaceAll("\\s+", " ")))
                         .orElseGet(() -> BaselineEntry.text(source, at.start())),
@@ -204,7 +204,7 @@ final class Occurrences {
 
     /** Returns the baseline's fingerprints for the {@link FormerFindings} of a finding. */
     Stream<String> formerFingerprints(String table, Finding at) {
-        if (fingerprints.isEmpty() || at.statement().isEmpty()) {
+        if (fingerprints.isEmpty() || at.identity().statement().isEmpty()) {
             return Stream.empty();
         }
         return FormerFindings.of(at).stream()
@@ -213,15 +213,15 @@ final class Occurrences {
     }
 
     private static String formerHash(Finding at, Finding former) {
-        String sql = former.statement().orElseThrow().hash();
-        CodeSummary code = at.code().filter(each -> !each.hash().isEmpty()).orElse(null);
+        String sql = former.identity().statement().orElseThrow().hash();
+        CodeSummary code = at.identity().code().filter(each -> !each.hash().isEmpty()).orElse(null);
         if (code == null) {
             return StatementDigest.of(Stream.of(former.rule().id(), at.table().orElse(""), sql))
                     .hash();
         }
         Stream<String> parts =
                 Stream.concat(Stream.of(sql), code.computed().stream()).distinct();
-        return former.statement().equals(at.statement())
+        return former.identity().statement().equals(at.identity().statement())
                 ? code.hash()
                 : StatementDigest.of(parts).hash();
     }

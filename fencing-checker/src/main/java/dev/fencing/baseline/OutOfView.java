@@ -91,7 +91,7 @@ final class OutOfView {
         BaselineEntry own = found.entry();
         Finding finding = found.finding().finding();
         boolean needsRunner =
-                finding.code().isEmpty() || finding.indirection().equals(Optional.of(Indirection.WITHOUT_RUNNER));
+                finding.identity().code().isEmpty() || finding.evidence().indirection().filter(Indirection.WithoutRunner.class::isInstance).isPresent();
         return own.owner().isOfFinding() && finding.rule() == Rule.UnfencedWrite && needsRunner
                 ? pairing.entries(BaselineEntry.Identity.ofJobs(own.fingerprint()))
                         .filter(each -> each.owner().source().equals(own.owner().source())
@@ -135,7 +135,7 @@ final class OutOfView {
         // A finding does not tell which of its callers passes which part.
         Stream<CallPaths.Entry> starts = found.entry().owner().isJob()
                 ? found.start().stream()
-                : found.finding().finding().paths().stream().flatMap(paths -> paths.entries().stream());
+                : found.finding().finding().evidence().paths().stream().flatMap(paths -> paths.entries().stream());
         return lacksPart
                 && (view.isOneModule() || (entry.owner().isJob() && pairing.unused(entry) > 0))
                 && starts.anyMatch(start -> mayBeCaller(entry, start));

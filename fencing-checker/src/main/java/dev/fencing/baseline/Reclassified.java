@@ -1,5 +1,6 @@
 package dev.fencing.baseline;
 
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
@@ -59,14 +60,12 @@ final class Reclassified {
 
     /** Returns the entries that accept an occurrence. Each can accept several. */
     List<BaselineEntry> entries(Occurrence found) {
-        Stream<BaselineEntry> ofFormer = found.finding().finding().indirection().filter(Indirection::isFormer).stream()
-                .flatMap(this::ofFormerReports);
+        
         return Stream.of(
                         ofStatement(found),
                         ofOtherClaimRule(found),
                         ofOtherReading(found),
-                        ofForeignEpoch(found),
-                        ofFormer)
+                        ofReports(found))
                 .flatMap(each -> each)
                 .toList();
     }
@@ -138,12 +137,20 @@ final class Reclassified {
                 || (GUESSED_RULES.contains(former) && today.equals(Rule.UnverifiableEpoch.id()));
     }
 
-    /** The finding itself tells what release 0.9.0 reported in its place. */
-    private Stream<BaselineEntry> ofFormerReports(Indirection former) {
-        List<List<BaselineEntry>> byReport = former.setUps().stream()
+    /** The finding itself tells what was reported in its place. */
+    private Stream<BaselineEntry> ofReports(Occurrence found) {
+        EarlierReports reports = found.finding().finding().identity().earlier().orElse(null);
+        if (reports instanceof EarlierReports.Makers makers) {
+            return ofMakers(makers);
+        }
+        return reports instanceof EarlierReports.Moved moved ? ofFormerReports(moved) : Stream.empty();
+    }
+
+    private Stream<BaselineEntry> ofFormerReports(EarlierReports.Moved former) {
+        List<List<BaselineEntry>> byReport = former.reports().stream()
                 .map(report -> ofFormerReport(report, former))
                 .toList();
-        if (former.role() == Indirection.Role.FORMER_WRITES && byReport.stream().anyMatch(List::isEmpty)) {
+        if (former instanceof EarlierReports.EachWrite && byReport.stream().anyMatch(List::isEmpty)) {
             return Stream.empty();
         }
         // Pruning gives a finding its own rule only if the last entry is not that of a job.
@@ -153,19 +160,19 @@ final class Reclassified {
     }
 
     /** Returns the entries of a former report, if they accept it for all jobs that run the faulty code. */
-    private List<BaselineEntry> ofFormerReport(CallPaths.Write report, Indirection former) {
+    private List<BaselineEntry> ofFormerReport(CallPaths.Write report, EarlierReports.Moved former) {
         CallPaths.Place place = report.write();
-        List<BaselineEntry> entries = place.at().code().stream()
+        List<BaselineEntry> entries = place.at().identity().code().stream()
                 .flatMap(code ->
                         byFingerprint.getOrDefault(Occurrences.hash(report.table(), code.hash()), List.of()).stream())
                 .filter(each -> isAlike(each.rule(), place.at().rule().id())
                         && (place.member().isEmpty() || isIn(each, place.member())))
                 // A write may still be reported for one caller, and have its result ignored by another.
-                .filter(each -> former.role() == Indirection.Role.FORMER_WRITES || unused.applyAsInt(each) > 0)
+                .filter(each -> former instanceof EarlierReports.EachWrite || unused.applyAsInt(each) > 0)
                 .toList();
         Set<String> owners = entries.stream().map(each -> each.owner().job()).collect(Collectors.toSet());
         return owners.contains(Owner.ANY_CALLER)
-                        || (owners.contains(Owner.LISTED_JOBS) && owners.containsAll(former.links()))
+                        || (owners.contains(Owner.LISTED_JOBS) && owners.containsAll(former.jobs()))
                 ? entries
                 : List.of();
     }
@@ -198,21 +205,15 @@ final class Reclassified {
     }
 
     /** An epoch that is not the claim's was reported where its object is made, and now is where it is presented. */
-    private Stream<BaselineEntry> ofForeignEpoch(Occurrence found) {
-        return found.finding().finding().indirection().stream()
-                .filter(each -> each.role() == Indirection.Role.FOREIGN_EPOCH)
-                .flatMap(this::ofMakers);
-    }
-
-    private Stream<BaselineEntry> ofMakers(Indirection makers) {
+    private Stream<BaselineEntry> ofMakers(EarlierReports.Makers makers) {
         List<BaselineEntry> free =
                 ofEpochs.stream().filter(each -> unused.applyAsInt(each) > 0).toList();
-        if (makers.setUps().isEmpty()) {
-            return free.stream().filter(each -> makers.links().stream().anyMatch(member -> isIn(each, member)));
+        if (makers.reports().isEmpty()) {
+            return free.stream().filter(each -> makers.candidates().stream().anyMatch(member -> isIn(each, member)));
         }
         // Each of these places had a finding of its own, so each needs an entry.
         List<BaselineEntry> taken = new ArrayList<>();
-        for (CallPaths.Write maker : makers.setUps()) {
+        for (CallPaths.Write maker : makers.reports()) {
             Optional<BaselineEntry> entry = free.stream()
                     .filter(each ->
                             isFor(each, maker.write()) && Collections.frequency(taken, each) < unused.applyAsInt(each))
@@ -230,7 +231,7 @@ final class Reclassified {
             return isIn(entry, maker.member());
         }
         return maker.at()
-                        .code()
+                        .identity().code()
                         .filter(code -> entry.fingerprint().equals(Occurrences.hash("", code.hash())))
                         .isPresent()
                 && (isIn(entry, maker.member())

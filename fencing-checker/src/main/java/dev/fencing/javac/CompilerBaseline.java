@@ -159,10 +159,10 @@ final class CompilerBaseline {
      * other caller.
      */
     private static boolean dependsOnOtherModules(Finding finding, Elements classes) {
-        return finding.indirection()
-                        .filter(each -> each.role() == Indirection.Role.UNSEEN_USE)
+        return finding.evidence().indirection()
+                        .filter(Indirection.UnseenUse.class::isInstance)
                         .isPresent()
-                || finding.paths()
+                || finding.evidence().paths()
                         .filter(paths -> !paths.entries().isEmpty()
                                 && paths.entries().stream()
                                         .allMatch(each -> each.uncalled()

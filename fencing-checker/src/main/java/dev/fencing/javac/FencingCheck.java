@@ -34,10 +34,6 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         this.rule = Rule.valueOf(getClass().getSimpleName());
     }
 
-    protected FencingCheck(Rule rule) {
-        this.rule = rule;
-    }
-
     /** Error Prone prints this after each finding. The pages are in the plugin's jar, so it is a command. */
     @Override
     public String linkUrl() {
@@ -115,7 +111,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                 .orElse("");
         return buildDescription(new SimpleDiagnosticPosition(finding.start()))
                 .setMessage(Offer.message(finding, explained.offers())
-                        + finding.order()
+                        + finding.evidence().order()
                                 .map(order -> "\n  order: " + order.describe())
                                 .orElse("")
                         + advice

@@ -84,7 +84,7 @@ final class UnknownDialect {
     List<Finding> remaining(List<Finding> findings) {
         List<Finding> remaining = new ArrayList<>();
         for (Finding finding : findings) {
-            finding.statement()
+            finding.identity().statement()
                     .map(statement -> unknownParameters.get(statement.hash()))
                     .ifPresentOrElse(left::addWithoutDialect, () -> remaining.add(finding));
         }

@@ -71,16 +71,6 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
     public record Entry(
             Origin origin, String table, List<Place> calls, List<Place> others, List<Job> jobs, boolean uncalled) {
 
-        /** Creates an entry whose callers are known. */
-        public Entry(Origin origin, String table, List<Place> calls, List<Place> others, List<Job> jobs) {
-            this(origin, table, calls, others, jobs, false);
-        }
-
-        /** Creates an entry that names no job. */
-        public Entry(Origin origin, String table, List<Place> calls, List<Place> others) {
-            this(origin, table, calls, others, List.of(), false);
-        }
-
         public Place first() {
             return calls.get(0);
         }
@@ -142,7 +132,7 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
                                             .or(() -> Indirection.ofAll(more.stream()
                                                     .map(Place::at)
                                                     .filter(each -> each.table().equals(Optional.of(write.table())))
-                                                    .map(Finding::indirection))));
+                                                    .map(found -> found.evidence().indirection()))));
                         })
                         .toList());
     }

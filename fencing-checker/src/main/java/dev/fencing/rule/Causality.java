@@ -56,8 +56,8 @@ public record Causality(List<Prerequisite> breaks, List<Prerequisite> needs) {
 
     /** Returns what the Java analysis has found, or else what the SQL alone shows. */
     public static Causality of(Finding finding) {
-        if (!finding.causality().equals(NONE)) {
-            return finding.causality();
+        if (!finding.evidence().causality().equals(NONE)) {
+            return finding.evidence().causality();
         }
         String table = finding.table().orElse("");
         Stream<Prerequisite> held =

@@ -22,7 +22,7 @@ public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
     public boolean isAccepted() {
         return findings.stream()
                 .allMatch(finding ->
-                        finding.rule() == Rule.UnfencedInsert || finding.order().isPresent());
+                        finding.rule() == Rule.UnfencedInsert || finding.evidence().order().isPresent());
     }
 
     public CheckResult and(CheckResult other) {

@@ -11,16 +11,4 @@ import java.util.List;
  * @param text the replacement
  */
 public record Edit(int start, int end, String text) {
-
-    /** Applies edits, which must not overlap, and returns the result. */
-    public static String apply(String text, List<Edit> edits) {
-        StringBuilder edited = new StringBuilder();
-        int at = 0;
-        for (Edit edit :
-                edits.stream().sorted(Comparator.comparingInt(Edit::start)).toList()) {
-            edited.append(text, at, edit.start()).append(edit.text());
-            at = edit.end();
-        }
-        return edited.append(text, at, text.length()).toString();
-    }
 }

@@ -33,7 +33,7 @@ public final class FenceChoice {
     /** Whether a finding is about an unfenced write that a job may run. */
     public static boolean concerns(Finding finding) {
         Stream<CallPaths.Entry> entries =
-                finding.paths().map(CallPaths::entries).or(() -> finding.code().flatMap(CodeSummary::jobs)).stream()
+                finding.evidence().paths().map(CallPaths::entries).or(() -> finding.identity().code().flatMap(CodeSummary::jobs)).stream()
                         .flatMap(List::stream);
         return finding.rule() == Rule.UnfencedWrite
                 && finding.table().isPresent()

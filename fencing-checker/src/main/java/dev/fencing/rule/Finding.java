@@ -2,375 +2,96 @@ package dev.fencing.rule;
 
 import dev.fencing.sql.StatementDigest;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A rule violation and its suggested fix.
- *
- * @param path the path of its {@link dev.fencing.sql.SqlSource}
- * @param start the start offset in the file, in UTF-16 units from 0
- * @param end the end offset, exclusive; at least {@code start}
- * @param table the table, as declared
- * @param message a description of the problem
- * @param remedy the corrected statement, or instructions; empty if the user must choose from the rule's page
- * @param edits the edits that produce the corrected statement; empty if there is none, or if the statement does not
- *     appear verbatim in the file
- * @param statement a hash of the SQL, by which a baseline recognises the finding; {@link #equals} ignores it
- * @param paths the entry points and writes of a finding about who runs a write; {@link #equals} ignores them
- * @param indirection the foreign keys and triggers that it concerns; {@link #equals} ignores them
- * @param fixKind what the remedy asks for; {@link #equals} ignores it
- * @param code the Java code that it is about; {@link #equals} ignores it
- * @param order the order of statements that shows it; {@link #equals} ignores it
- * @param related another place that its message names; {@link #equals} ignores it
- * @param causality how it follows from other findings; {@link #equals} ignores it
- * @param variantKey equal for the variants of a dynamic statement that have the same fault;
- *     {@link #equals} ignores it
- * @param fix the parts of the remedy; {@link #equals} ignores it
- * @param faultKind what the check has found; {@link #equals} ignores it
+ * A violation of a rule, with its suggested fix. Findings that a user cannot tell apart are equal, whatever their
+ * evidence and their identity in a baseline.
  */
 public record Finding(
-        Rule rule,
-        String path,
-        int start,
-        int end,
-        Optional<String> table,
-        String message,
-        Optional<String> remedy,
-        List<Edit> edits,
-        Optional<StatementDigest> statement,
-        Optional<CallPaths> paths,
-        Optional<Indirection> indirection,
-        FixKind fixKind,
-        Optional<CodeSummary> code,
-        Optional<Interleaving> order,
-        Optional<Interleaving.Step> related,
-        Causality causality,
-        String variantKey,
-        Fix fix,
-        FaultKind faultKind) {
+        Rule rule, FileRange range, Fault fault, Repair repair, Evidence evidence, BaselineIdentity identity) {
 
-    public Finding {
-        edits = List.copyOf(edits);
-        remedy = remedy.filter(text -> !text.isEmpty());
-    }
-
-    /** Creates a finding whose rule says all about its fault. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            List<Edit> edits,
-            Optional<StatementDigest> statement,
-            Optional<CallPaths> paths,
-            Optional<Indirection> indirection,
-            FixKind fixKind,
-            Optional<CodeSummary> code,
-            Optional<Interleaving> order,
-            Optional<Interleaving.Step> related,
-            Causality causality,
-            String variantKey,
-            Fix fix) {
-        this(
+    /** Returns a finding as a check first makes it. The later stages add their parts to copies. */
+    public static Finding of(Rule rule, FileRange range, Optional<String> table, String message, Fix fix) {
+        return new Finding(
                 rule,
-                path,
-                start,
-                end,
-                table,
-                message,
-                remedy,
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code,
-                order,
-                related,
-                causality,
-                variantKey,
-                fix,
-                FaultKind.OTHER);
+                range,
+                new Fault(table, message, FaultKind.OTHER),
+                new Repair(fix, FixKind.OTHER, List.of()),
+                Evidence.NONE,
+                BaselineIdentity.NONE);
     }
 
-    /** Creates a finding that is the same for all variants of its statement. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            List<Edit> edits,
-            Optional<StatementDigest> statement,
-            Optional<CallPaths> paths,
-            Optional<Indirection> indirection,
-            FixKind fixKind,
-            Optional<CodeSummary> code,
-            Optional<Interleaving> order,
-            Optional<Interleaving.Step> related,
-            Causality causality) {
-        this(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                message,
-                remedy,
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code,
-                order,
-                related,
-                causality,
-                "",
-                remedy.map(Fix::of).orElse(new Fix(List.of(), List.of())));
+    public String path() {
+        return range.path();
     }
 
-    /** Creates a finding that follows from no other. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            List<Edit> edits,
-            Optional<StatementDigest> statement,
-            Optional<CallPaths> paths,
-            Optional<Indirection> indirection,
-            FixKind fixKind,
-            Optional<CodeSummary> code,
-            Optional<Interleaving> order,
-            Optional<Interleaving.Step> related) {
-        this(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                message,
-                remedy,
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code,
-                order,
-                related,
-                Causality.NONE);
+    public int start() {
+        return range.start();
     }
 
-    /** Creates a finding that does not depend on other statements. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            List<Edit> edits,
-            Optional<StatementDigest> statement,
-            Optional<CallPaths> paths,
-            Optional<Indirection> indirection,
-            FixKind fixKind,
-            Optional<CodeSummary> code) {
-        this(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                message,
-                remedy,
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                code,
-                Optional.empty(),
-                Optional.empty());
+    public int end() {
+        return range.end();
     }
 
-    /** Creates a finding without a summary of its code. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            List<Edit> edits,
-            Optional<StatementDigest> statement,
-            Optional<CallPaths> paths,
-            Optional<Indirection> indirection,
-            FixKind fixKind) {
-        this(
-                rule,
-                path,
-                start,
-                end,
-                table,
-                message,
-                remedy,
-                edits,
-                statement,
-                paths,
-                indirection,
-                fixKind,
-                Optional.empty());
+    public Optional<String> table() {
+        return fault.table();
     }
 
-    /** Creates a finding whose fix is of no special kind. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            List<Edit> edits,
-            Optional<StatementDigest> statement,
-            Optional<CallPaths> paths,
-            Optional<Indirection> indirection) {
-        this(rule, path, start, end, table, message, remedy, edits, statement, paths, indirection, FixKind.OTHER);
+    public String message() {
+        return fault.message();
     }
 
-    /** Creates a finding that concerns no foreign key or trigger. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            List<Edit> edits,
-            Optional<StatementDigest> statement,
-            Optional<CallPaths> paths) {
-        this(rule, path, start, end, table, message, remedy, edits, statement, paths, Optional.empty());
+    public FaultKind faultKind() {
+        return fault.kind();
     }
 
-    /** Creates a finding that is not about call paths. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            List<Edit> edits,
-            Optional<StatementDigest> statement) {
-        this(rule, path, start, end, table, message, remedy, edits, statement, Optional.empty());
+    public Fix fix() {
+        return repair.fix();
     }
 
-    /** Creates a finding that is not about a SQL statement. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy,
-            List<Edit> edits) {
-        this(rule, path, start, end, table, message, remedy, edits, Optional.empty());
+    public FixKind fixKind() {
+        return repair.kind();
     }
 
-    /** Creates a finding without edits. */
-    public Finding(
-            Rule rule,
-            String path,
-            int start,
-            int end,
-            Optional<String> table,
-            String message,
-            Optional<String> remedy) {
-        this(rule, path, start, end, table, message, remedy, List.of());
+    public List<Edit> edits() {
+        return repair.edits();
+    }
+
+    /** Returns the text of the fix; empty if the user must choose from the rule's page. */
+    public Optional<String> remedy() {
+        return Optional.of(fix().text()).filter(text -> !text.isEmpty());
     }
 
     /** Returns the severity that it has unless its rule is given another. */
     public Severity defaultSeverity() {
-        return rule.hasWarnings() && faultKind != FaultKind.SEVERE ? Severity.WARNING : rule.defaultSeverity();
-    }
-
-    /** Returns a copy with another range in the same file. */
-    public Finding at(int newStart, int newEnd) {
-        return with(copy -> {
-            copy.start = newStart;
-            copy.end = newEnd;
-        });
+        return rule.hasWarnings() && faultKind() != FaultKind.SEVERE ? Severity.WARNING : rule.defaultSeverity();
     }
 
     /** Returns a copy with another rule. */
     public Finding as(Rule other) {
-        return with(copy -> copy.rule = other);
+        return new Finding(other, range, fault, repair, evidence, identity);
+    }
+
+    /** Returns a copy with another range in the same file. */
+    public Finding at(int newStart, int newEnd) {
+        return new Finding(rule, new FileRange(path(), newStart, newEnd), fault, repair, evidence, identity);
     }
 
     /** Returns a copy for another table. The message and the fix are unchanged. */
     public Finding withTable(String declared) {
-        return with(copy -> copy.table = Optional.of(declared));
+        return with(new Fault(Optional.of(declared), message(), faultKind()));
     }
 
-    /** Returns a copy whose fix is only shown, and cannot be applied automatically. */
-    public Finding withoutEdits() {
-        return with(copy -> copy.edits = List.of());
+    public Finding ofKind(FaultKind kind) {
+        return with(new Fault(table(), message(), kind));
     }
 
-    /**
-     * Returns a copy for the table {@code declared}, whose name also replaces the old one in the message and the fix.
-     *
-     * @deprecated It also replaces unrelated words that equal the old name. Findings about a JPQL query already name
-     *     the entity's table. To change only {@link #table}, use {@link #withTable}.
-     */
-    @Deprecated
-    public Finding of(String declared) {
-        String named = table.orElse(declared);
-        return with(copy -> {
-            copy.table = Optional.of(declared);
-            copy.message = message.replace(" " + named + " ", " " + declared + " ");
-            copy.remedy = remedy.map(
-                    text -> text.replace("FencedWrite(\"" + named + "\")", "FencedWrite(\"" + declared + "\")"));
-        });
-    }
-
-    /**
-     * Returns a copy with {@code word} replaced by {@code other} in the message, fix and edits.
-     *
-     * @deprecated It also replaces the word in string literals and parameter names. Findings about a JPQL query already
-     *     name the entity's attributes.
-     */
-    @Deprecated
-    public Finding calling(String word, String other) {
-        Pattern whole = Pattern.compile("\\b" + Pattern.quote(word) + "\\b");
-        UnaryOperator<String> renamed = text -> whole.matcher(text).replaceAll(Matcher.quoteReplacement(other));
-        return with(copy -> {
-            copy.message = renamed.apply(message);
-            copy.remedy = remedy.map(renamed);
-            copy.edits = edits.stream()
-                    .map(edit -> new Edit(edit.start(), edit.end(), renamed.apply(edit.text())))
-                    .toList();
-        });
+    /** Returns a copy with one more sentence in its message. */
+    public Finding adding(String sentence) {
+        return with(new Fault(table(), message() + " " + sentence, faultKind()));
     }
 
     /** Returns a copy with another message and fix, and no edits. */
@@ -380,12 +101,12 @@ public record Finding(
 
     /** The same for a fix with several parts, or with none. */
     public Finding saying(String newMessage, Fix other) {
-        return with(copy -> copy.message = newMessage).withFix(FixKind.OTHER, other);
+        return with(new Fault(table(), newMessage, faultKind())).withFix(FixKind.OTHER, other);
     }
 
     /** Returns a copy with another fix, and no edits. */
     public Finding withFix(FixKind kind, Fix other) {
-        return advising(other).withoutEdits().fixedBy(kind);
+        return with(new Repair(other, kind, List.of()));
     }
 
     /** Returns a copy whose fix has another text, and the same edits and kind. */
@@ -395,142 +116,97 @@ public record Finding(
 
     /** The same for a fix with several parts, or with a subject. */
     public Finding advising(Fix other) {
-        return with(copy -> {
-            copy.fix = other;
-            copy.remedy = Optional.of(other.text());
-        });
+        return with(new Repair(other, fixKind(), edits()));
     }
 
-    /** Returns a copy whose fix is of this kind. */
     public Finding fixedBy(FixKind kind) {
-        return with(copy -> copy.fixKind = kind);
+        return with(new Repair(fix(), kind, edits()));
     }
 
-    /** Returns a copy whose fault is of this kind. */
-    public Finding ofKind(FaultKind kind) {
-        return with(copy -> copy.faultKind = kind);
+    /** Returns a copy whose fix is only shown, and cannot be applied automatically. */
+    public Finding withoutEdits() {
+        return withFix(fixKind(), fix());
     }
 
-    /** Returns a copy that concerns these foreign keys and triggers. */
-    public Finding through(Optional<Indirection> other) {
-        return with(copy -> copy.indirection = other);
+    /** Returns a copy with the call paths that it is about. */
+    public Finding along(CallPaths paths) {
+        return with(evidence.withPaths(paths));
+    }
+
+    public Finding through(Optional<Indirection> indirection) {
+        return with(evidence.withIndirection(indirection));
     }
 
     /** Returns a copy with the order of statements that shows it. */
-    public Finding shownBy(Optional<Interleaving> other) {
-        return with(copy -> copy.order = other);
+    public Finding shownBy(Optional<Interleaving> order) {
+        return with(evidence.withOrder(order));
     }
 
     /** Returns a copy with another place that its message names. */
-    public Finding relatedTo(Optional<Interleaving.Step> other) {
-        return with(copy -> copy.related = other);
+    public Finding relatedTo(Optional<Interleaving.Step> place) {
+        return with(evidence.withRelated(place));
     }
 
     /** Returns a copy with its links to other findings. */
     public Finding depending(Causality links) {
-        return with(copy -> copy.causality = links);
+        return with(evidence.withCausality(links));
     }
 
-    /** Returns a copy for the variants with this key. */
-    public Finding ofVariants(String key) {
-        return with(copy -> copy.variantKey = key);
-    }
-
-    /** Returns a copy with a summary of its code. */
-    public Finding in(CodeSummary summary) {
-        return with(copy -> copy.code = Optional.of(summary));
-    }
-
-    /** Returns a copy with one more sentence in its message. */
-    public Finding adding(String sentence) {
-        return with(copy -> copy.message = message + " " + sentence);
-    }
-
-    /** Returns a copy with the call paths that it is about. */
-    public Finding along(CallPaths found) {
-        return with(copy -> copy.paths = Optional.of(found));
-    }
-
-    /** Returns a copy with another statement digest, the hash by which a baseline recognises the finding. */
-    public Finding about(StatementDigest other) {
-        return with(copy -> copy.statement = Optional.of(other));
+    /** Returns a copy that a baseline recognises by this statement. */
+    public Finding about(StatementDigest statement) {
+        return with(identity.withStatement(Optional.of(statement)));
     }
 
     /** Returns a copy that a baseline recognises by its code alone. */
     public Finding withoutStatement() {
-        return with(copy -> copy.statement = Optional.empty());
+        return with(identity.withStatement(Optional.empty()));
     }
 
-    /**
-     * Returns a copy whose statement digest also includes the statement of {@code other}. A baseline entry for the copy
-     * stops matching if either statement changes.
-     */
+    /** Returns a copy with a summary of its code. */
+    public Finding in(CodeSummary code) {
+        return with(identity.withCode(code));
+    }
+
+    /** Returns a copy that a baseline's entries for these reports accept too. */
+    public Finding replacing(Optional<EarlierReports> reports) {
+        return with(identity.withEarlier(reports));
+    }
+
+    /** Returns a copy that stands for another finding too, also in a baseline. */
     public Finding alsoCovering(Finding other) {
-        return other.statement
-                .map(theirs -> about(statement.map(own -> own.and(theirs)).orElse(theirs)))
-                .orElse(this)
-                .through(Indirection.ofAll(Stream.of(indirection, other.indirection)));
+        return with(identity.and(other.identity))
+                .through(Indirection.ofAll(Stream.of(evidence.indirection(), other.evidence.indirection())));
     }
 
-    /** Findings with the same position and text are equal, even if they come from different variants of a statement. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof Finding finding && reported().equals(finding.reported());
+        return other instanceof Finding that
+                && rule == that.rule
+                && range.equals(that.range)
+                && table().equals(that.table())
+                && message().equals(that.message())
+                && remedy().equals(that.remedy())
+                && edits().equals(that.edits());
     }
 
     @Override
     public int hashCode() {
-        return reported().hashCode();
+        return Objects.hash(rule, range, message());
     }
 
-    private List<Object> reported() {
-        return List.of(rule, path, start, end, table, message, remedy, edits);
+    private Finding with(Fault other) {
+        return new Finding(rule, range, other, repair, evidence, identity);
     }
 
-    private Finding with(Consumer<Copy> change) {
-        Copy copy = new Copy();
-        change.accept(copy);
-        return new Finding(
-                copy.rule,
-                path,
-                copy.start,
-                copy.end,
-                copy.table,
-                copy.message,
-                copy.remedy,
-                copy.edits,
-                copy.statement,
-                copy.paths,
-                copy.indirection,
-                copy.fixKind,
-                copy.code,
-                copy.order,
-                copy.related,
-                copy.causality,
-                copy.variantKey,
-                copy.fix,
-                copy.faultKind);
+    private Finding with(Repair other) {
+        return new Finding(rule, range, fault, other, evidence, identity);
     }
 
-    /** A mutable copy, so that each method names only the components that it changes. */
-    private final class Copy {
-        private Rule rule = Finding.this.rule;
-        private int start = Finding.this.start;
-        private int end = Finding.this.end;
-        private Optional<String> table = Finding.this.table;
-        private String message = Finding.this.message;
-        private Optional<String> remedy = Finding.this.remedy;
-        private List<Edit> edits = Finding.this.edits;
-        private Optional<StatementDigest> statement = Finding.this.statement;
-        private Optional<CallPaths> paths = Finding.this.paths;
-        private Optional<Indirection> indirection = Finding.this.indirection;
-        private FixKind fixKind = Finding.this.fixKind;
-        private Optional<CodeSummary> code = Finding.this.code;
-        private Optional<Interleaving> order = Finding.this.order;
-        private Optional<Interleaving.Step> related = Finding.this.related;
-        private Causality causality = Finding.this.causality;
-        private String variantKey = Finding.this.variantKey;
-        private Fix fix = Finding.this.fix;
-        private FaultKind faultKind = Finding.this.faultKind;
+    private Finding with(Evidence other) {
+        return new Finding(rule, range, fault, repair, other, identity);
+    }
+
+    private Finding with(BaselineIdentity other) {
+        return new Finding(rule, range, fault, repair, evidence, other);
     }
 }

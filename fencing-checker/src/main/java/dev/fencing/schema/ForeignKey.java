@@ -49,18 +49,6 @@ public record ForeignKey(
         referenced = List.copyOf(referenced);
     }
 
-    /** Creates a key that refers to the parent's primary key. */
-    public ForeignKey(
-            Tokens at,
-            String name,
-            TableName child,
-            List<String> columns,
-            TableName parent,
-            Action onDelete,
-            Action onUpdate) {
-        this(at, name, child, columns, parent, List.of(), onDelete, onUpdate);
-    }
-
     /** Returns whether deleting or updating a parent row writes child rows. */
     public boolean writesChildren() {
         return onDelete != Action.REFUSE || onUpdate != Action.REFUSE;

@@ -144,11 +144,6 @@ public final class Schema {
         return search(written, predicate, new ArrayDeque<>());
     }
 
-    /** Returns the first of the tables that {@link #allReached} returns. */
-    public Optional<Reached> reached(TableName written, Predicate<Reached> predicate) {
-        return allReached(written, predicate).stream().findFirst();
-    }
-
     /**
      * Returns whether the name leads through more levels of views, synonyms or partitions than
      * {@link Limit#ALIAS_DEPTH} allows.

@@ -31,11 +31,6 @@ public record BoundValue(
         this(identity, increment, selected, constant, kind, Optional.empty(), List.of());
     }
 
-    /** Creates a value that is not constant. If {@code incremented}, the increment is 1. */
-    public BoundValue(String identity, boolean incremented, Optional<Selected> selected) {
-        this(identity, incremented ? 1 : 0, selected, Optional.empty(), Kind.OTHER);
-    }
-
     /** How a value was produced. */
     public enum Kind {
         /** The value was read from the program's clock. */
@@ -56,11 +51,6 @@ public record BoundValue(
      * @param bound returns the value that is bound to a parameter of the query
      */
     public record Selected(Tokens query, String column, Function<Token, Optional<BoundValue>> bound) {
-
-        /** Creates the column of a query whose parameter values are unknown. */
-        public Selected(Tokens query, String column) {
-            this(query, column, token -> Optional.empty());
-        }
 
         /** Returns the constant that is bound to each parameter of the query, where that is known. */
         public List<Optional<Constant>> constants() {

@@ -190,11 +190,6 @@ public interface Dialect {
         return "p_" + name;
     }
 
-    /** Returns the SQL expression for the epoch that is set on the database session; empty if there is none. */
-    default Optional<String> sessionEpoch() {
-        return Optional.empty();
-    }
-
     /**
      * Returns the expression that a claim assigns to the epoch column. It adds 1 in such a way that the claiming worker
      * can read the new value; MySQL needs {@code LAST_INSERT_ID(epoch + 1)} for that.

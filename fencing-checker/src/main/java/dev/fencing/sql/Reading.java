@@ -217,11 +217,6 @@ public record Reading(
     }
 
     @Override
-    public Optional<String> sessionEpoch() {
-        return database.sessionEpoch();
-    }
-
-    @Override
     public String nextEpoch(String column) {
         return database.nextEpoch(column);
     }

@@ -20,10 +20,6 @@ public record EntityName(Optional<Identifier> schema, Identifier table, boolean 
         PREFIXED
     }
 
-    public EntityName(Optional<Identifier> schema, Identifier table, boolean declared) {
-        this(schema, table, declared, Kind.JPA);
-    }
-
     /** Returns the same name, given whether the table's declaration states one too. */
     public EntityName as(boolean isDeclared) {
         return new EntityName(schema, table, isDeclared, kind);

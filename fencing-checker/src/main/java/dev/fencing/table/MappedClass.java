@@ -33,21 +33,4 @@ public record MappedClass(
         attributes = Map.copyOf(attributes);
         relations = List.copyOf(relations);
     }
-
-    /** Creates a mapping that stores every field. */
-    public MappedClass(
-            String type,
-            String name,
-            List<TableName> tables,
-            Map<String, String> attributes,
-            boolean readOnly,
-            Optional<SqlText> update,
-            List<MappedRelation> relations) {
-        this(type, name, tables, attributes, readOnly, update, relations, Optional.empty());
-    }
-
-    /** Creates a mapping that uses the provider's generated SQL. */
-    public MappedClass(String type, String name, List<TableName> tables, Map<String, String> attributes) {
-        this(type, name, tables, attributes, false, Optional.empty(), List.of());
-    }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.fuzz;
 
+import dev.fencing.rule.Edits;
 import java.util.Optional;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.check.SqlChecker;
@@ -39,6 +40,6 @@ class FindingsFuzzTest {
     private static void stands(Finding finding, String text) {
         assertThat(finding.start()).isBetween(0, text.length());
         assertThat(finding.end()).isBetween(finding.start(), text.length());
-        assertThat(Edit.apply(text, finding.edits())).isNotNull();
+        assertThat(Edits.apply(text, finding.edits())).isNotNull();
     }
 }

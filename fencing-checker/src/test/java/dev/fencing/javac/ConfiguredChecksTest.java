@@ -1,5 +1,7 @@
 package dev.fencing.javac;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.BugPattern.SeverityLevel;
@@ -24,8 +26,7 @@ final class ConfiguredChecksTest {
         -Xep:UnfencedWrite:OFF,                     ERROR
         """)
     void theArgumentsCanHideAnError(String arguments, Severity expected) {
-        Finding finding = new Finding(
-                Rule.UnfencedClaim, "file:///shop/old/Jobs.java", 0, 0, Optional.empty(), "", Optional.empty());
+        Finding finding = Finding.of(Rule.UnfencedClaim, new FileRange("file:///shop/old/Jobs.java", 0, 0), Optional.empty(), "", Fix.NONE);
         ConfiguredChecks checks =
                 new ConfiguredChecks(List.of(arguments.split(" ", -1)), Map.of("UnfencedClaim", SeverityLevel.ERROR));
 
@@ -39,7 +40,7 @@ final class ConfiguredChecksTest {
         -XepDisableAllWarnings, OFF
         """)
     void theArgumentsCanRaiseOrHideTheWarningOfAnErrorCheck(String argument, Severity expected) {
-        Finding finding = new Finding(Rule.LostWork, "file:///Jobs.java", 0, 0, Optional.empty(), "", Optional.empty());
+        Finding finding = Finding.of(Rule.LostWork, new FileRange("file:///Jobs.java", 0, 0), Optional.empty(), "", Fix.NONE);
         ConfiguredChecks checks = new ConfiguredChecks(List.of(argument), Map.of("LostWork", SeverityLevel.ERROR));
 
         assertThat(checks.severity(finding, Severity.WARNING)).isEqualTo(expected);

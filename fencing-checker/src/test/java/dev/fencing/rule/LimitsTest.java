@@ -277,8 +277,8 @@ final class LimitsTest {
                         .scriptResult(insert.repeat(10_006))
                         .findings()
                         .get(10_000)
-                        .statement())
-                .isNotEqualTo(result.findings().get(10_000).statement());
+                        .identity().statement())
+                .isNotEqualTo(result.findings().get(10_000).identity().statement());
     }
 
     private static List<Rule> rules(Examples in, String sql) {

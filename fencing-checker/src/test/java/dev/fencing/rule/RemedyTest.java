@@ -157,7 +157,7 @@ final class RemedyTest {
     void editsProduceTheSuggestedStatement() {
         String script = "SELECT 1;\nDELETE FROM inventory WHERE sku = :a OR sku = :b; -- both\n";
         Finding finding = postgresql.scriptResult(script).findings().get(0);
-        assertThat(Edit.apply(script, finding.edits()))
+        assertThat(Edits.apply(script, finding.edits()))
                 .isEqualTo("SELECT 1;\n" + finding.remedy().orElseThrow() + "; -- both\n");
     }
 

@@ -84,7 +84,7 @@ class TableIndexTest {
     void theNameInAMappingSurvivesARoundTrip() {
         TableName declared = TableName.of("userwallet");
         EntityName entity =
-                new EntityName(Optional.of(Identifier.parse("billing")), Identifier.parse("`UserWallet`"), false);
+                new EntityName(Optional.of(Identifier.parse("billing")), Identifier.parse("`UserWallet`"), false, EntityName.Kind.JPA);
         Declarations read = TableIndex.read(
                 TableIndex.write(TableOptions.parse("userwallet", "").withEntities(Map.of(declared, entity))));
 

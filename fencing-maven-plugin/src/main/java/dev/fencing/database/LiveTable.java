@@ -1,5 +1,7 @@
 package dev.fencing.database;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -48,6 +50,6 @@ record LiveTable(String schema, String name, String quote, List<LiveColumn> colu
     /** Returns a finding at a range of its {@link #definition()}. */
     Finding finding(Rule rule, GuardedTable declared, int start, int end, String message, String remedy) {
         Optional<String> table = Optional.of(declared.name().toString());
-        return new Finding(rule, definition().path(), start, end, table, message, Optional.of(remedy));
+        return Finding.of(rule, new FileRange(definition().path(), start, end), table, message, Fix.of(remedy));
     }
 }

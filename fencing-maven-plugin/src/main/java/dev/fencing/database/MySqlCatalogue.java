@@ -1,5 +1,7 @@
 package dev.fencing.database;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.guard.GuardTrigger;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -136,7 +138,7 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
     /** @param path the made-up file path under which the finding is reported */
     private static Finding notVerified(String path, String what, String remedy) {
         String message = "Not verified: this connection cannot read " + what + ".";
-        return new Finding(Rule.UnreadInput, path, 0, 0, Optional.empty(), message, Optional.of(remedy));
+        return Finding.of(Rule.UnreadInput, new FileRange(path, 0, 0), Optional.empty(), message, Fix.of(remedy));
     }
 
     /**

@@ -112,7 +112,7 @@ public final class SurveyRun {
             result.result()
                     .findings()
                     .forEach(finding ->
-                            finding.paths().ifPresent(paths -> paths.entries().forEach(entry -> note(entry, files))));
+                            finding.evidence().paths().ifPresent(paths -> paths.entries().forEach(entry -> note(entry, files))));
             module.config()
                     .declaring()
                     .unresolved()

@@ -26,25 +26,25 @@ public final class AcceptedFindings {
     }
 
     private static boolean checksCallers(ReportedFinding reported) {
-        return (reported.finding().code().flatMap(CodeSummary::jobs).isPresent()
+        return (reported.finding().identity().code().flatMap(CodeSummary::jobs).isPresent()
                         && reported.finding()
-                                .indirection()
-                                .filter(each -> each.role() != Indirection.Role.FOREIGN_EPOCH && !each.isFormer())
+                                .evidence().indirection()
+                                
                                 .isEmpty())
                 || reported.finding()
-                        .paths()
+                        .evidence().paths()
                         .filter(paths -> paths.writes().stream()
                                 .flatMap(each -> each.indirection().stream())
-                                .noneMatch(Indirection.WITHOUT_RUNNER::equals))
+                                .noneMatch(Indirection.WithoutRunner.class::isInstance))
                         .isPresent();
     }
 
     private static String line(ReportedFinding reported) {
         String jobs = reported
                 .finding()
-                .paths()
+                .evidence().paths()
                 .map(CallPaths::entries)
-                .or(() -> reported.finding().code().flatMap(CodeSummary::jobs))
+                .or(() -> reported.finding().identity().code().flatMap(CodeSummary::jobs))
                 .orElse(List.of())
                 .stream()
                 .filter(entry -> entry.origin() == CallPaths.Origin.JOB)

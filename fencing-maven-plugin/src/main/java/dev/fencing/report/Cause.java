@@ -27,7 +27,7 @@ record Cause(Rule rule, Severity severity, Optional<String> table, Optional<Stri
 
     static Cause of(ReportedFinding reported) {
         Finding finding = reported.finding();
-        List<CallPaths.Place> chain = finding.paths().map(CallPaths::chain).orElse(List.of());
+        List<CallPaths.Place> chain = finding.evidence().paths().map(CallPaths::chain).orElse(List.of());
         if (chain.size() > 1) {
             return new Cause(
                     finding.rule(),
@@ -37,7 +37,7 @@ record Cause(Rule rule, Severity severity, Optional<String> table, Optional<Stri
                     List.of(kindOfFix(finding)));
         }
         // A statement that is wrong is a cause of its own, however many others are wrong in the same way.
-        boolean ownCause = finding.statement().isPresent() && !OF_UNKNOWN.contains(finding.rule());
+        boolean ownCause = finding.identity().statement().isPresent() && !OF_UNKNOWN.contains(finding.rule());
         return new Cause(
                 finding.rule(),
                 reported.severity(),

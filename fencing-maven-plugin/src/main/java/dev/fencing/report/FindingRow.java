@@ -60,9 +60,9 @@ record FindingRow(
         Finding finding = reported.finding();
         String path = paths.apply(finding.path());
         Place place = reported.place();
-        List<CallChain> chains = finding.order()
+        List<CallChain> chains = finding.evidence().order()
                 .map(each -> List.of(CallChain.of(each, paths)))
-                .or(() -> finding.paths().map(each -> CallChain.of(each, paths, lines)))
+                .or(() -> finding.evidence().paths().map(each -> CallChain.of(each, paths, lines)))
                 .orElse(List.of());
         List<Offer> offers = reported.offers().stream()
                 .map(each ->
@@ -96,7 +96,7 @@ record FindingRow(
 
     private static List<CallChain.Call> related(ReportedFinding reported, UnaryOperator<String> paths) {
         Finding finding = reported.finding();
-        Stream<CallChain.Call> own = finding.related().stream()
+        Stream<CallChain.Call> own = finding.evidence().related().stream()
                 .map(each -> new CallChain.Call(each.what(), paths.apply(each.path()), each.line()));
         Stream<CallChain.Call> repeats = reported.repeats().stream()
                 .map(each -> new CallChain.Call(

@@ -28,8 +28,8 @@ final class FollowedLinks {
     /** Whether a finding is not shown, because the writes behind it are. */
     private static boolean isFollowed(ReportedFinding reported) {
         return reported.finding()
-                .indirection()
-                .filter(each -> each.role() == Indirection.Role.FOLLOWED_LINK)
+                .evidence().indirection()
+                .filter(Indirection.FollowedLink.class::isInstance)
                 .isPresent();
     }
 
@@ -45,7 +45,7 @@ final class FollowedLinks {
         return findings.stream()
                 .filter(each -> !isFollowed(each)
                         || !Collections.disjoint(
-                                each.finding().indirection().orElseThrow().links(), used))
+                                each.finding().evidence().indirection().orElseThrow().links(), used))
                 .toList();
     }
 
@@ -54,8 +54,8 @@ final class FollowedLinks {
         Set<String> failing = remaining.stream()
                 .filter(each ->
                         each.severity() == Severity.ERROR && each.finding().faultKind() != FaultKind.OLD_WRITE)
-                .flatMap(each -> each.finding().indirection().stream())
-                .filter(each -> !each.isWrite())
+                .flatMap(each -> each.finding().evidence().indirection().stream())
+                .filter(each -> !(each instanceof Indirection.IndirectWrite))
                 .flatMap(each -> each.links().stream())
                 .collect(Collectors.toSet());
         return remaining.stream()
@@ -71,8 +71,8 @@ final class FollowedLinks {
     /** Returns how each write of a finding reaches its table, which is empty for a direct one. */
     private static Stream<Optional<Indirection>> writes(ReportedFinding reported) {
         return reported.finding()
-                .paths()
+                .evidence().paths()
                 .map(paths -> paths.writes().stream().map(CallPaths.Write::indirection))
-                .orElseGet(() -> Stream.of(reported.finding().indirection().filter(Indirection::isWrite)));
+                .orElseGet(() -> Stream.of(reported.finding().evidence().indirection().filter(Indirection.IndirectWrite.class::isInstance)));
     }
 }

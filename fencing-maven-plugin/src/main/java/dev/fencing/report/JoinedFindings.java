@@ -117,7 +117,7 @@ public final class JoinedFindings {
     private static Optional<Repeat> key(ReportedFinding reported) {
         Finding finding = reported.finding();
         boolean isChange = isChange(finding);
-        return finding.code()
+        return finding.identity().code()
                 .filter(code -> isChange || !code.epochOrigin().isEmpty())
                 .map(code -> new Repeat(
                         finding.path(),
@@ -128,7 +128,7 @@ public final class JoinedFindings {
     }
 
     private static boolean isChange(Finding finding) {
-        return finding.causality().breaks().stream().anyMatch(each -> each.kind() == Causality.Kind.CHANGES);
+        return finding.evidence().causality().breaks().stream().anyMatch(each -> each.kind() == Causality.Kind.CHANGES);
     }
 
     private static ReportedFinding join(List<ReportedFinding> same) {

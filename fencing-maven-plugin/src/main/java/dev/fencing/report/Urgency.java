@@ -22,9 +22,9 @@ enum Urgency {
             return WARNING;
         }
         List<CallPaths.Entry> entries =
-                reported.finding().paths().map(CallPaths::entries).orElse(List.of());
+                reported.finding().evidence().paths().map(CallPaths::entries).orElse(List.of());
         List<CallPaths.Entry> jobs =
-                reported.finding().code().flatMap(CodeSummary::jobs).orElse(List.of());
+                reported.finding().identity().code().flatMap(CodeSummary::jobs).orElse(List.of());
         if (Stream.concat(entries.stream(), jobs.stream())
                 .anyMatch(each -> each.origin() == CallPaths.Origin.JOB && !each.uncalled())) {
             return JOB;

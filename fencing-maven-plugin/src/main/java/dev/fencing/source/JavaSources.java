@@ -1,5 +1,7 @@
 package dev.fencing.source;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.parse.ParsedSql;
@@ -482,14 +484,7 @@ public final class JavaSources {
     }
 
     private static Finding unparsable(String path, SourceParser.Parsed.Unreadable failure) {
-        return new Finding(
-                Rule.UnparsableSql,
-                path,
-                failure.offset(),
-                failure.offset(),
-                Optional.empty(),
-                "This file cannot be parsed as Java and was not checked: " + failure.why() + ".",
-                Optional.of(failure.fix()));
+        return Finding.of(Rule.UnparsableSql, new FileRange(path, failure.offset(), failure.offset()), Optional.empty(), "This file cannot be parsed as Java and was not checked: " + failure.why() + ".", Fix.of(failure.fix()));
     }
 
     /** Whether a checked file calls a method. */

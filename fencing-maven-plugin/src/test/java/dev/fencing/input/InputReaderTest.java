@@ -233,10 +233,7 @@ class InputReaderTest {
                                 "shop.Stock",
                                 "OnShelf",
                                 List.of(TableName.of("app", "inventory")),
-                                Map.of("sku", "sku", "writer_epoch", "epoch")),
-                        new MappedClass("other.Supplier", "Supplier", List.of(), Map.of()),
-                        new MappedClass(
-                                "shop.Shop.Price",
+                                Map.of("sku", "sku", "writer_epoch", "epoch"), false, Optional.empty(), List.of(), Optional.empty()), new MappedClass("other.Supplier", "Supplier", List.of(), Map.of(), false, Optional.empty(), List.of(), Optional.empty()), new MappedClass( "shop.Shop.Price",
                                 "Price",
                                 List.of(TableName.of("sales", "price")),
                                 Map.of("price_amount", "amount"),

@@ -1,5 +1,7 @@
 package dev.fencing.report;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -53,14 +55,7 @@ final class Reports {
     }
 
     static Finding finding(Rule rule, String path, int at, String message) {
-        return new Finding(
-                rule,
-                path,
-                at,
-                at + "UPDATE".length(),
-                Optional.of("inventory"),
-                message,
-                Optional.of("add AND writer_epoch < :epoch"));
+        return Finding.of(rule, new FileRange(path, at, at + "UPDATE".length()), Optional.of("inventory"), message, Fix.of("add AND writer_epoch < :epoch"));
     }
 
     private static StatementDigest digest(String text, int from) {

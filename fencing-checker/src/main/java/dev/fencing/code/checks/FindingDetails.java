@@ -42,10 +42,10 @@ public record FindingDetails(
                 .orElse(finding);
     }
 
-    /** Adds what an earlier release reported in the place of a finding, for the baseline. */
+    /** Adds what a stored baseline may have recorded in the place of a finding. */
     private Finding withFormer(Finding finding, SourceFile file) {
         if (program.declarations().claims().isEmpty()
-                && finding.indirection().filter(Indirection::isFormer).isEmpty()) {
+                && !FormerPlaces.hasMoved(finding)) {
             return finding;
         }
         return files.codeAt(finding, file)
@@ -57,7 +57,7 @@ public record FindingDetails(
 
     /** Adds the jobs that a finding concerns, unless it has paths that show them. */
     private Finding withJobs(Finding finding, SourceFile file) {
-        if (finding.paths().isPresent() || finding.code().isEmpty()) {
+        if (finding.evidence().paths().isPresent() || finding.identity().code().isEmpty()) {
             return finding;
         }
         Optional<Mention> code = files.codeAt(finding, file);
@@ -65,14 +65,14 @@ public record FindingDetails(
             return finding;
         }
         Member member = code.get().member();
-        CodeSummary summary = finding.code().orElseThrow().calling(jobStarts.bypassedAt(member, finding.start()));
+        CodeSummary summary = finding.identity().code().orElseThrow().calling(jobStarts.bypassedAt(member, finding.start()));
         // A baseline accepts a finding about a table or an epoch only for the jobs that run its code today.
         Optional<String> table = finding.table();
         if (table.isEmpty() && finding.rule() == Rule.EpochNotFromClaim) {
             table = Optional.of("");
         }
         if (table.isEmpty()
-                || (member.field().isPresent() && finding.statement().isEmpty())) {
+                || (member.field().isPresent() && finding.identity().statement().isEmpty())) {
             return finding.in(summary);
         }
         return finding.in(summary.runBy(pathCheck.jobs(code.get(), table.get())));

@@ -94,11 +94,6 @@ public final class Contexts {
         return at(member, code, placements.of(member, code));
     }
 
-    /** Returns the contexts in which an edge runs its callee. */
-    public Set<Context> at(Links.Link link) {
-        return at(link.caller(), link.call(), link.places());
-    }
-
     /** Returns the contexts that begin in other modules, as they arrive at a member through the calls there. */
     public Set<Context> fromOtherModules(Member member) {
         return foreign.computeIfAbsent(

@@ -46,7 +46,7 @@ public final class CodeSummaries {
 
     /** Adds a summary to each finding in a member. A finding about paths has those of its writes instead. */
     public CheckResult addTo(CheckResult result, SourceFile file) {
-        return Results.map(result, each -> each.paths().isPresent() ? each : summarised(each, file));
+        return Results.map(result, each -> each.evidence().paths().isPresent() ? each : summarised(each, file));
     }
 
     /** Summarises a write. The calls that lead to it may pass parts of its statement. */
@@ -87,9 +87,9 @@ public final class CodeSummaries {
     /** Adds the summary of the code at a finding. */
     public Finding summarised(Finding finding, SourceFile file) {
         Span at = new Span(finding.start(), finding.end());
-        String origin = finding.code().map(CodeSummary::epochOrigin).orElse("");
+        String origin = finding.identity().code().map(CodeSummary::epochOrigin).orElse("");
         return member(file, at.start())
-                .map(member -> of(member, at, finding.statement().stream().toList(), List.of(), false))
+                .map(member -> of(member, at, finding.identity().statement().stream().toList(), List.of(), false))
                 .map(summary -> finding.in(summary.ofEpoch(origin)))
                 .orElse(finding);
     }

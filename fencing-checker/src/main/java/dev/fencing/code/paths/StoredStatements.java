@@ -78,7 +78,7 @@ public final class StoredStatements {
             if (!moved.contains(key) && !isExplained) {
                 boolean lacksRunner =
                         withoutRunner.contains(key) && write.indirection().isEmpty();
-                all.add(lacksRunner ? write.through(Optional.of(Indirection.WITHOUT_RUNNER)) : write);
+                all.add(lacksRunner ? write.through(Optional.of(new Indirection.WithoutRunner())) : write);
             }
         }
         executed.values().forEach(each -> all.add(each.in(graph.body(member).syntax())));
@@ -136,7 +136,7 @@ public final class StoredStatements {
             withoutRunner.add(new Key(member, write));
         }
         for (Mention call : calls) {
-            Indirection how = Indirection.ofStored(place(member, write), write.sql(), write.indirection(), allowed);
+            Indirection how = Indirection.IndirectWrite.ofStored(place(member, write), write.sql(), write.indirection(), allowed);
             boolean onJobConnection = write.reach().onJobConnection() && runners.usesJobPool();
             carry(call, new Reach(table, onJobConnection, write.reach().managed()), Optional.of(how), List.of());
         }
@@ -174,10 +174,10 @@ public final class StoredStatements {
 
     private void ofFile(NamedWrite write, FencedTable table) {
         Finding finding = write.finding();
-        Optional<Indirection> how = Optional.of(Indirection.ofStored(
+        Optional<Indirection> how = Optional.of(Indirection.IndirectWrite.ofStored(
                 new Place("", finding.path(), write.text(), finding),
                 Optional.empty(),
-                finding.indirection(),
+                finding.evidence().indirection(),
                 write.allowed()));
         List<Runners> searches = write.names().stream()
                 .flatMap(names()::values)

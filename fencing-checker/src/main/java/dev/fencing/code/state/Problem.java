@@ -1,5 +1,8 @@
 package dev.fencing.code.state;
 
+import dev.fencing.rule.EarlierReports;
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
@@ -26,7 +29,7 @@ public record Problem(
         Optional<TextExpression> query,
         FixKind fixKind,
         FaultKind faultKind,
-        Optional<Indirection> former) {
+        Optional<EarlierReports> former) {
 
     public Problem(Rule rule, Span at, Optional<String> table, String message, Optional<String> remedy) {
         this(rule, at, table, message, remedy, Optional.empty(), FixKind.OTHER, FaultKind.OTHER, Optional.empty());
@@ -66,7 +69,7 @@ public record Problem(
     }
 
     /** Returns a copy that the baseline's entries for any one of these earlier reports accept. */
-    public Problem formerly(Stream<CallPaths.Write> reports) {
+    public Problem replacing(Stream<CallPaths.Write> reports) {
         return new Problem(
                 rule,
                 at,
@@ -76,13 +79,13 @@ public record Problem(
                 query,
                 fixKind,
                 faultKind,
-                Indirection.ofFormer(Indirection.Role.FORMER_PLACE, reports));
+                EarlierReports.AnyPlace.of(reports));
     }
 
     public Finding in(SourceFile file) {
-        return new Finding(rule, file.path(), at.start(), at.end(), table, message, remedy)
+        return Finding.of(rule, new FileRange(file.path(), at.start(), at.end()), table, message, remedy.map(Fix::of).orElse(Fix.NONE))
                 .fixedBy(fixKind)
                 .ofKind(faultKind)
-                .through(former);
+                .replacing(former);
     }
 }

@@ -1,5 +1,7 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
@@ -77,13 +79,6 @@ public record JobStatements(Declarations declarations) {
 
     /** Returns a finding without a message, by which an allowed write is followed to its callers. */
     public static Finding standingFor(WriteSite site) {
-        return new Finding(
-                Rule.UnfencedWrite,
-                site.path(),
-                site.start(),
-                site.start(),
-                Optional.of(site.table()),
-                "",
-                Optional.empty());
+        return Finding.of(Rule.UnfencedWrite, new FileRange(site.path(), site.start(), site.start()), Optional.of(site.table()), "", Fix.NONE);
     }
 }

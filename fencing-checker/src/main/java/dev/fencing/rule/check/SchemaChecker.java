@@ -1,5 +1,6 @@
 package dev.fencing.rule.check;
 
+import java.util.Set;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
@@ -231,7 +232,7 @@ final class SchemaChecker {
         results.add(
                 declared.hasEpochColumn()
                         ? pending
-                        : pending.through(Indirection.ofLink(IndirectWrites.link(declared.name(), key))));
+                        : pending.through(new Indirection.Link(Set.of(IndirectWrites.link(declared.name(), key)))));
     }
 
     private void checkRedefinition(

@@ -142,7 +142,7 @@ final class WriteChecker {
                     .settingEpoch(setsEpoch(write, target));
             Result result = new Result(
                     write.writeScope().isTriggered() && !target.declared().hasEpochColumn()
-                            ? pending.through(Indirection.ofLink(IndirectWrites.link(table, write)))
+                            ? pending.through(new Indirection.Link(Set.of(IndirectWrites.link(table, write))))
                             : pending,
                     outcome.isReset() ? Optional.of(target.declared()) : Optional.empty());
             if (outcome.isRejected()) {

@@ -1,5 +1,10 @@
 package dev.fencing.rule.message;
 
+import dev.fencing.rule.BaselineIdentity;
+import dev.fencing.rule.Evidence;
+import dev.fencing.rule.Repair;
+import dev.fencing.rule.Fault;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
@@ -108,11 +113,12 @@ public record Diagnostic(
 
     /** Returns the finding for a range of a file. */
     public Finding at(String path, int start, int end, Optional<TableName> table) {
-        return new Finding(rule, path, start, end, table.map(TableName::toString), message, Optional.empty(), edits)
-                .advising(advice.in(Language.of(path)).about(subject))
-                .fixedBy(advice.kind())
-                .ofKind(faultKind)
-                .shownBy(order)
-                .ofVariants(VariantKey.of(key, advice.key()));
+        return new Finding(
+                rule,
+                new FileRange(path, start, end),
+                new Fault(table.map(TableName::toString), message, faultKind),
+                new Repair(advice.in(Language.of(path)).about(subject), advice.kind(), edits),
+                Evidence.NONE.withOrder(order),
+                BaselineIdentity.ofVariants(VariantKey.of(key, advice.key())));
     }
 }

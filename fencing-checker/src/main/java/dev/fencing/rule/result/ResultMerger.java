@@ -120,7 +120,7 @@ public final class ResultMerger {
                     finding.start(),
                     finding.end(),
                     finding.table(),
-                    finding.variantKey());
+                    finding.identity().variantKey());
         }
     }
 

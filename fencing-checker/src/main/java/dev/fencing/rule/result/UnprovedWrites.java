@@ -1,5 +1,7 @@
 package dev.fencing.rule.result;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
@@ -54,8 +56,7 @@ public final class UnprovedWrites {
         List<WriteSite> sites = new ArrayList<>();
         for (WriteSite site : found.sites()) {
             int end = site.start() + site.kind().length();
-            findings.add(new Finding(
-                    rule, site.path(), site.start(), end, Optional.of(site.table()), message, Optional.of(fix)));
+            findings.add(Finding.of(rule, new FileRange(site.path(), site.start(), end), Optional.of(site.table()), message, Fix.of(fix)));
             sites.add(new WriteSite(
                             site.table(), site.kind(), site.path(), site.start(), WriteSite.Status.VIOLATING, rule.id())
                     .passing(site.passesGuards())

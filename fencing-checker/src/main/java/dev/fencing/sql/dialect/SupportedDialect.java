@@ -208,13 +208,6 @@ enum SupportedDialect implements Dialect {
     }
 
     @Override
-    public Optional<String> sessionEpoch() {
-        return this == AUTO || this == POSTGRESQL
-                ? Optional.of("current_setting('fencing.epoch')::bigint")
-                : Optional.empty();
-    }
-
-    @Override
     public String nextEpoch(String column) {
         return isMySql() ? "LAST_INSERT_ID(" + column + " + 1)" : Dialect.super.nextEpoch(column);
     }

@@ -1,5 +1,7 @@
 package dev.fencing.database.run;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.database.LiveSchema;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.NamedCounters;
@@ -122,13 +124,6 @@ record LiveCounters(List<Finding> findings, List<String> notes) {
     }
 
     private static Finding finding(String counter, CounterLag lag) {
-        return new Finding(
-                Rule.EpochCounterReset,
-                "database/" + counter + ".sql",
-                0,
-                0,
-                Optional.empty(),
-                lag.problem(),
-                Optional.of(lag.remedy()));
+        return Finding.of(Rule.EpochCounterReset, new FileRange("database/" + counter + ".sql", 0, 0), Optional.empty(), lag.problem(), Fix.of(lag.remedy()));
     }
 }

@@ -1,5 +1,7 @@
 package dev.fencing.driver.complete;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.read.KotlinFiles;
 import dev.fencing.input.Inputs;
@@ -81,8 +83,7 @@ public final class ForeignDeclarations {
                 ? KotlinFiles.howToCompile(frontEnd)
                 : "Declare the table on a Java class or in package-info.java too, or in fencing."
                         + (found.group(1).equals("FencedTable") ? "tables." : "claimTables.");
-        return new Finding(
-                Rule.UnreadInput, path, found.start(), found.end(), Optional.empty(), message, Optional.of(fix));
+        return Finding.of(Rule.UnreadInput, new FileRange(path, found.start(), found.end()), Optional.empty(), message, Fix.of(fix));
     }
 
     /** Returns the name in the annotation, else that in the class's {@code @Table}, else that of the class. */

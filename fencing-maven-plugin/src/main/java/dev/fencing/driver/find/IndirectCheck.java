@@ -52,8 +52,8 @@ public record IndirectCheck(IndirectWrites writes) {
     CheckResult apply(CheckResult result) {
         return new CheckResult(
                 result.findings().stream()
-                        .map(each -> isFollowed(each.indirection())
-                                ? each.through(each.indirection().map(Indirection::followed))
+                        .map(each -> isFollowed(each.evidence().indirection())
+                                ? each.through(each.evidence().indirection().map(link -> new Indirection.FollowedLink(link.links())))
                                 : explained(each))
                         .toList(),
                 result.sites().stream()
@@ -63,12 +63,12 @@ public record IndirectCheck(IndirectWrites writes) {
 
     private boolean isFollowed(Optional<Indirection> indirection) {
         return indirection
-                .filter(each -> !each.isWrite() && !each.isFormer() && writes.follows(each))
+                .filter(each -> each instanceof Indirection.Link && writes.follows(each))
                 .isPresent();
     }
 
     private static Finding explained(Finding finding) {
-        return finding.paths()
+        return finding.evidence().paths()
                 .flatMap(paths -> paths.writes().get(0).indirection())
                 .map(how -> finding.saying(finding.message() + " " + how.explanation(), finding.fix()))
                 .orElse(finding);

@@ -128,7 +128,7 @@ final class KotlinComments {
                                 finding.rule().id(),
                                 finding.table().orElse(""))
                         .isPresent()
-                || finding.paths()
+                || finding.evidence().paths()
                         .map(CallPaths::writes)
                         .filter(writes -> !writes.isEmpty()
                                 && writes.stream().allMatch(write -> {
@@ -144,19 +144,19 @@ final class KotlinComments {
 
     private boolean hasAllowedSql(Finding finding) {
         return KotlinFiles.isKotlin(finding.path())
-                && finding.paths()
+                && finding.evidence().paths()
                         .map(CallPaths::writes)
                         .filter(writes -> !writes.isEmpty())
                         .map(writes -> writes.stream()
                                 .allMatch(
                                         write -> allowedSql.contains(new Sql(Optional.of(write.table()), write.sql()))))
-                        .orElseGet(() -> allowedSql.contains(new Sql(finding.table(), finding.statement())));
+                        .orElseGet(() -> allowedSql.contains(new Sql(finding.table(), finding.identity().statement())));
     }
 
     private static Set<Sql> sqlOf(CheckResult result) {
         return result.findings().stream()
-                .filter(each -> each.statement().isPresent())
-                .map(each -> new Sql(each.table(), each.statement()))
+                .filter(each -> each.identity().statement().isPresent())
+                .map(each -> new Sql(each.table(), each.identity().statement()))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -165,10 +165,10 @@ final class KotlinComments {
         Optional<SqlSource> string = stringAt(finding.path(), finding.start());
         return ofStrings.findings().stream()
                 .filter(each -> string.isPresent()
-                        && finding.paths().isEmpty()
+                        && finding.evidence().paths().isEmpty()
                         && each.table().equals(finding.table())
                         && stringAt(each.path(), each.start()).equals(string))
-                .flatMap(each -> each.statement().stream())
+                .flatMap(each -> each.identity().statement().stream())
                 .findFirst()
                 .map(finding::about)
                 .orElse(finding);

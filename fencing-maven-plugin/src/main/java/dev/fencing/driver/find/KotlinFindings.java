@@ -78,14 +78,14 @@ public final class KotlinFindings {
     }
 
     private static Finding merged(Finding one, Finding other) {
-        return one.paths()
-                .flatMap(paths -> other.paths().map(paths::and))
+        return one.evidence().paths()
+                .flatMap(paths -> other.evidence().paths().map(paths::and))
                 .map(one::along)
                 .orElse(one);
     }
 
     private Finding moved(Finding found) {
-        Finding finding = found.paths().map(this::moved).map(found::along).orElse(found);
+        Finding finding = found.evidence().paths().map(this::moved).map(found::along).orElse(found);
         File file = files.get(finding.path());
         if (file == null) {
             return finding;

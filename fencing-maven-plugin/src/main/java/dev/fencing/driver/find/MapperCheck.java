@@ -197,7 +197,7 @@ final class MapperCheck {
         };
         return Results.map(
                 java,
-                each -> each.paths()
+                each -> each.evidence().paths()
                         .map(paths -> each.along(paths.continuing(statements)))
                         .orElse(each));
     }

@@ -1,5 +1,7 @@
 package dev.fencing.driver.find;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.read.Baselines;
@@ -148,19 +150,10 @@ record RefusedCode(Program program, List<LoadedModule> group, List<MapperStateme
                         ? "    SELECT set_config('fencing.non_job', 'on', true)"
                         : "    SET @fencing_non_job = 1    -- and afterwards: SET @fencing_non_job = NULL"));
         UnmarkedWriters.Writer first = sorted.get(0).writer();
-        return new Finding(
-                Rule.RefusedWrite,
-                first.path(),
-                first.start(),
-                first.start(),
-                Optional.of(table),
-                "The guards of " + table + " will refuse these writes" + (enforces ? "" : ", once they enforce") + ": "
-                        + Counted.list(writes, LISTED) + ".",
-                Optional.of(String.join("\n", remedy)),
-                List.of(),
-                // A baseline that accepts the finding does not accept a further write.
-                Optional.of(StatementDigest.of(
-                        sorted.stream().map(RefusedCode::storedName).distinct())));
+        Finding finding = Finding.of(Rule.RefusedWrite, new FileRange(first.path(), first.start(), first.start()), Optional.of(table), "The guards of " + table + " will refuse these writes" + (enforces ? "" : ", once they enforce") + ": "
+                        + Counted.list(writes, LISTED) + ".", Fix.of(String.join("\n", remedy)));
+        // A baseline that accepts the finding does not accept a further write.
+        return finding.about(StatementDigest.of(sorted.stream().map(RefusedCode::storedName).distinct()));
     }
 
     /** Baselines hold a hash of this name, so it must stay as it is when the message is reworded. */

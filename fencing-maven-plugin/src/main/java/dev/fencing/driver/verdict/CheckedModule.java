@@ -79,9 +79,9 @@ public record CheckedModule(
         // A baseline may have lowered the severity of a finding, or added to its message.
         Map<Finding, ReportedFinding> changed = new HashMap<>();
         together.findings().stream()
-                .filter(each -> each.finding().paths().isPresent()
-                        || each.finding().code().isPresent()
-                        || each.finding().indirection().isPresent())
+                .filter(each -> each.finding().evidence().paths().isPresent()
+                        || each.finding().identity().code().isPresent()
+                        || each.finding().evidence().indirection().isPresent())
                 .forEach(each -> changed.put(each.fingerprint().finding(), each));
         List<ReportedFinding> open = report.shown().stream()
                 .filter(each -> !suppressed.contains(each.finding()))

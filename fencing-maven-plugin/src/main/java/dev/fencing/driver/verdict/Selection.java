@@ -51,15 +51,15 @@ public final class Selection {
     /** Returns the files for which a selected module must report the finding of another. */
     private static Stream<String> files(Finding finding, ModuleConfig other, ModuleConfig selected) {
         Stream<String> onPaths = Stream.concat(
-                finding.paths().stream()
+                finding.evidence().paths().stream()
                         .flatMap(each -> Stream.concat(
                                 each.entries().stream().map(CallPaths.Entry::calls),
                                 each.writes().stream().map(CallPaths.Write::calls)))
                         .flatMap(Selection::files),
-                finding.code().stream().flatMap(code -> code.calledJobs().stream()));
+                finding.identity().code().stream().flatMap(code -> code.calledJobs().stream()));
         if (other.role() == Role.LEFT_OUT) {
             List<CallPaths.Entry> jobs =
-                    finding.code().flatMap(CodeSummary::jobs).orElse(List.of());
+                    finding.identity().code().flatMap(CodeSummary::jobs).orElse(List.of());
             return Stream.concat(onPaths, jobs.stream().flatMap(job -> files(job.calls())));
         }
         // A dependency has had its turn, or is checked by another standard. A later module reports for itself.

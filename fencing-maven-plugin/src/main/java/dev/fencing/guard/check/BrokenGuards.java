@@ -1,5 +1,7 @@
 package dev.fencing.guard.check;
 
+import dev.fencing.rule.Fix;
+import dev.fencing.rule.FileRange;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
@@ -217,14 +219,7 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
 
     private static Finding finding(GuardedTable table, Cause cause, String message, String remedy) {
         Tokens at = cause.at();
-        return new Finding(
-                        Rule.BrokenGuard,
-                        cause.path(),
-                        ParsedScript.start(at),
-                        ParsedScript.end(at),
-                        Optional.of(table.name().toString()),
-                        message,
-                        Optional.of(remedy))
+        return Finding.of(Rule.BrokenGuard, new FileRange(cause.path(), ParsedScript.start(at), ParsedScript.end(at)), Optional.of(table.name().toString()), message, Fix.of(remedy))
                 .about(StatementDigest.of(at.list().stream().map(Token::value)));
     }
 }

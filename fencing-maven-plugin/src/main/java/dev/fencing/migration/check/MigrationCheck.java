@@ -165,7 +165,7 @@ public final class MigrationCheck {
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : java.findings()) {
             boolean isWrite = OF_WRITES.contains(finding.rule())
-                    || finding.indirection().filter(Indirection::isWrite).isPresent();
+                    || finding.evidence().indirection().filter(Indirection.IndirectWrite.class::isInstance).isPresent();
             Optional<String> table = finding.table().filter(any -> finding.rule() != Rule.UnverifiableWrite);
             if (!isWrite || counts(protectedIn.get(finding.path()), table)) {
                 findings.add(finding);

@@ -79,15 +79,15 @@ final class IndirectWriters {
     }
 
     private static Optional<String> describe(ReportedFinding reported) {
-        Optional<CallPaths> paths = reported.finding().paths();
+        Optional<CallPaths> paths = reported.finding().evidence().paths();
         String entryPoints = paths.stream()
                 .flatMap(each -> each.entries().stream())
                 .map(entry -> " " + entry.first().member())
                 .distinct()
                 .collect(Collectors.joining(","));
         return paths.map(each -> each.writes().stream().flatMap(write -> write.indirection().stream()))
-                .orElseGet(() -> reported.finding().indirection().stream())
-                .filter(how -> how.isWrite() && !how.links().isEmpty())
+                .orElseGet(() -> reported.finding().evidence().indirection().stream())
+                .filter(how -> how instanceof Indirection.IndirectWrite && !how.links().isEmpty())
                 .map(Indirection::explanation)
                 .findFirst()
                 .map(how -> reported.place() + entryPoints + ": " + how);

@@ -189,9 +189,9 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
 
     /** Returns the places in the sources at which the paths of a finding end. */
     private static Stream<Finding> writes(Finding finding) {
-        Stream<List<CallPaths.Place>> paths = finding.paths().isPresent()
-                ? finding.paths().get().writes().stream().map(CallPaths.Write::calls)
-                : finding.code().flatMap(CodeSummary::jobs).orElse(List.of()).stream()
+        Stream<List<CallPaths.Place>> paths = finding.evidence().paths().isPresent()
+                ? finding.evidence().paths().get().writes().stream().map(CallPaths.Write::calls)
+                : finding.identity().code().flatMap(CodeSummary::jobs).orElse(List.of()).stream()
                         .map(CallPaths.Entry::calls);
         return paths.map(calls -> calls.get(calls.size() - 1).at());
     }

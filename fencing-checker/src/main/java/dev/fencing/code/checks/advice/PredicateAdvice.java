@@ -44,7 +44,7 @@ public record PredicateAdvice(CallGraph graph, Declarations declarations) {
         boolean addsPredicate = finding.rule() == Rule.MissingEpochPredicate
                 || finding.rule() == Rule.EpochNotAdvanced
                 || (finding.rule() == Rule.UnfencedWrite
-                        && finding.paths().isEmpty()
+                        && finding.evidence().paths().isEmpty()
                         && finding.fix().parts().size() > 1);
         boolean isStrict = finding.table()
                 .map(Names::table)

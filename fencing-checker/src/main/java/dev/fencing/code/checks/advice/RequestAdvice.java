@@ -21,7 +21,7 @@ public record RequestAdvice(CallGraph graph, Declarations declarations) {
     /** Returns a finding in a member with that advice, if it applies. */
     public Optional<Finding> apply(Finding finding, Member member) {
         boolean asksForEpoch = (finding.rule() == Rule.UnfencedWrite || finding.rule() == Rule.EpochNotFromClaim)
-                && finding.paths().isEmpty()
+                && finding.evidence().paths().isEmpty()
                 && finding.fixKind() == FixKind.TAKE_EPOCH;
         List<FencedTable> tables = finding
                 .table()

@@ -83,7 +83,7 @@ final class Rewrites {
     }
 
     private static boolean writesEntity(Finding finding) {
-        return finding.paths().stream()
+        return finding.evidence().paths().stream()
                 .flatMap(each -> each.writes().stream())
                 .anyMatch(each -> each.sql().isEmpty());
     }

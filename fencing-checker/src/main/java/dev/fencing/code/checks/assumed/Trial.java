@@ -119,7 +119,7 @@ public final class Trial {
                 all.addAll(own);
                 // The finding of a path names only the members that write. If its own file were skipped, it would look
                 // settled.
-                if (finding.code().isEmpty()) {
+                if (finding.identity().code().isEmpty()) {
                     module.files().stream()
                             .filter(file -> file.path().equals(finding.path()))
                             .forEach(file -> all.addAll(graph.members(file)));
@@ -225,10 +225,10 @@ public final class Trial {
     private static List<Member> membersOf(Finding finding, CallGraph graph) {
         return Stream.concat(
                         Stream.of(finding),
-                        finding.paths().stream()
+                        finding.evidence().paths().stream()
                                 .flatMap(each -> each.writes().stream())
                                 .map(each -> each.write().at()))
-                .flatMap(at -> at.code().stream()
+                .flatMap(at -> at.identity().code().stream()
                         .flatMap(code -> graph.module().files().stream()
                                 .filter(file -> file.path().equals(at.path()))
                                 .flatMap(file -> graph.members(file).stream())

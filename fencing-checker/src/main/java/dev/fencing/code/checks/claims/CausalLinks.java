@@ -59,7 +59,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
         }
         Causality ofWorker = own.breaking(finding.table().map(Causality.Kind.WORKER::of).stream());
         // A statement that only misses a cancel still counts as a claim check.
-        if (facts.transactions().claims(member) || finding.order().isPresent()) {
+        if (facts.transactions().claims(member) || finding.evidence().order().isPresent()) {
             return ofWorker;
         }
         return ofWorker.breaking(about(Causality.Kind.CHECK, Stream.of(member)))
@@ -97,7 +97,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
         }
         List<Member> way = Stream.concat(
                         Stream.of(member),
-                        finding.paths().stream()
+                        finding.evidence().paths().stream()
                                 .flatMap(paths -> paths.writes().stream().limit(1))
                                 .flatMap(write -> write.calls().stream().skip(1))
                                 .flatMap(call ->

@@ -150,7 +150,7 @@ final class ClaimResultCheck {
 
     private void reportQuery(Span query, String message, String fix) {
         Problem problem = new Problem(Rule.UnfencedClaim, query, message, fix);
-        body.problems().add(problem.formerly(FormerClaimReports.ofEpochQuery(body, query)));
+        body.problems().add(problem.replacing(FormerClaimReports.ofEpochQuery(body, query)));
     }
 
     private void checkReadBack(List<ClaimSteps.Claim> before, ClaimSteps.Read read) {

@@ -57,7 +57,7 @@ final class ClaimlessAdvice {
                 .filter(FencedTable::hasEpochColumn);
         if (table.isPresent()
                 && OF_STATEMENTS.contains(finding.rule())
-                && finding.paths().isEmpty()
+                && finding.evidence().paths().isEmpty()
                 && new FencedJobMethods(graph).isOfMigration(member)) {
             return Optional.of(finding.saying(finding.message(), MigrationAdvice.allow(member, table.get()))
                     .fixedBy(FixKind.ALLOW_WRITE));

@@ -67,7 +67,7 @@ record DroppedAnswers(
                                         call.span(),
                                         "The count of this update is not tested, so the work after it also runs if the holder or another reaper was faster.",
                                         "Do that work only if the count is 1.")
-                                .formerly(FormerClaimReports.ofReaperCall(body, call, declared, summaries)));
+                                .replacing(FormerClaimReports.ofReaperCall(body, call, declared, summaries)));
             }
         }
     }

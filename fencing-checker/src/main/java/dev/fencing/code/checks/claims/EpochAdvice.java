@@ -86,7 +86,7 @@ public final class EpochAdvice {
     private Finding apply(Finding finding, Member member) {
         // The fix for a job's entity is already fitted to its method.
         Finding fitted =
-                finding.rule() != Rule.UnfencedWrite && !finding.causality().equals(Causality.NONE)
+                finding.rule() != Rule.UnfencedWrite && !finding.evidence().causality().equals(Causality.NONE)
                         ? finding
                         : predicates.apply(fitted(finding, member), member);
         if (declarations.claims().isEmpty()) {
@@ -127,7 +127,7 @@ public final class EpochAdvice {
                         + ", because only then does the claim check inside its statement count.")));
         // No mark mends a statement whose SQL is at fault.
         boolean isFaultOfSql = finding.fixKind() == FixKind.MEND_CHECK
-                && !finding.causality().needs().isEmpty();
+                && !finding.evidence().causality().needs().isEmpty();
         Optional<Fix> marks = isFaultOfSql ? Optional.empty() : facts.missingMarks(member);
         marks.map(Fix::text).ifPresent(steps::add);
         if (!steps.isEmpty()) {
@@ -269,7 +269,7 @@ public final class EpochAdvice {
     /** A call has one finding for all the tables that it writes. */
     private static List<String> tablesOf(Finding finding) {
         Stream<String> reached =
-                finding.paths().stream().flatMap(each -> each.writes().stream()).map(CallPaths.Write::table);
+                finding.evidence().paths().stream().flatMap(each -> each.writes().stream()).map(CallPaths.Write::table);
         return Stream.concat(Stream.of(finding.table().orElse("…")), reached)
                 .distinct()
                 .toList();

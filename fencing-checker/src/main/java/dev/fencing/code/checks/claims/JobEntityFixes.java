@@ -107,7 +107,7 @@ final class JobEntityFixes {
                         Causality.Kind.COMPARISON,
                         facts.comparing(member).filter(any -> kind == FixKind.DEPENDS_ON_CALLER).stream())
                 .toList();
-        return found.depending(found.causality().sharing(shared))
+        return found.depending(found.evidence().causality().sharing(shared))
                 .ofKind(blamesWorker ? FaultKind.OTHER_STATEMENT : statement.faultKind());
     }
 
@@ -185,7 +185,7 @@ final class JobEntityFixes {
         // One annotation mends every method that lacks nothing else.
         List<Causality.Prerequisite> shared =
                 CausalLinks.about(Causality.Kind.LOCK, finder.stream()).toList();
-        return found.depending(found.causality()
+        return found.depending(found.evidence().causality()
                 .breaking(shared.stream().filter(any -> !facts.isOfOperator(member)))
                 .needing(shared.stream().filter(any -> rest.isEmpty())));
     }

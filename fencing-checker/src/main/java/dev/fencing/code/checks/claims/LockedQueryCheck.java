@@ -69,7 +69,7 @@ public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {
                 SqlText.builder().appendAt(query + " FOR UPDATE", at.start()).build();
         JavaPlace place = RowStatementCheck.placeOf(false, false, context);
         queries.check(member.in().file().path(), declared.module().sql().parse(locking), place).findings().stream()
-                .filter(finding -> finding.order().isPresent())
+                .filter(finding -> finding.evidence().order().isPresent())
                 .forEach(finding -> findings.add(findings.allowances(member), finding));
     }
 }

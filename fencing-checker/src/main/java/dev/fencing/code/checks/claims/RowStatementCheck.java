@@ -95,7 +95,7 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
     public void checkComparisons(Member member, JavaChecks checks, FileFindings findings) {
         checks.in(member)
                 .forEach((statement, at) -> check(member, at, statement).findings().stream()
-                        .filter(each -> each.order().isPresent())
+                        .filter(each -> each.evidence().order().isPresent())
                         .forEach(each -> findings.add(findings.allowances(member), each.withoutEdits())));
     }
 

@@ -101,7 +101,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         List<Allowance> allowances = body.place().allowances();
         if (tables.isEmpty()
                 || !tables.stream().allMatch(table -> allowances.stream().anyMatch(each -> each.covers(table)))) {
-            body.problems().add(problem.formerly(FormerClaimReports.ofRepeatedTicket(body, use, tables)));
+            body.problems().add(problem.replacing(FormerClaimReports.ofRepeatedTicket(body, use, tables)));
             return;
         }
         for (TableName table : tables) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.claims;
 
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
@@ -103,9 +104,9 @@ public final class WorkerCallCheck {
                                 call.isWatchdog()
                                         ? "Give the task a statement of its own, which repeats the test for expiry in its condition."
                                         : "Give the worker a statement of its own that compares the claim's epoch, and test its count."));
-                Optional<Indirection> former = FormerClaimReports.ofWriterCall(
+                Optional<EarlierReports> former = FormerClaimReports.ofWriterCall(
                         graph.module(), call.link().callee(), call.table(), each -> uses(each, CHANGES_HELD_ROWS));
-                findings.add(findings.allowances(member), problem.in(file).through(former));
+                findings.add(findings.allowances(member), problem.in(file).replacing(former));
             }
         }
     }

@@ -244,7 +244,7 @@ public final class FileFindings {
         String key = finding.rule() + "@" + finding.start();
         ruledOut.remove(key);
         // One finding represents every SQL string that is possible here, each counted once.
-        if (statements.add(key + finding.statement())) {
+        if (statements.add(key + finding.identity().statement())) {
             findings.merge(key, finding, Finding::alsoCovering);
         }
         // A warning must not hide an error at the same position.
@@ -252,10 +252,10 @@ public final class FileFindings {
             findings.computeIfPresent(key, (any, first) -> first.ofKind(FaultKind.SEVERE));
         }
         // Several methods may run the constant at this position, each for its own callers.
-        finding.paths()
+        finding.evidence().paths()
                 .ifPresent(more -> findings.computeIfPresent(
                         key,
-                        (any, first) -> first.paths()
+                        (any, first) -> first.evidence().paths()
                                 .map(own -> first.along(own.and(more)))
                                 .orElse(first)));
     }

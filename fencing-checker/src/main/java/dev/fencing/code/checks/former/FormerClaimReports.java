@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.former;
 
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.queries.DeclaredSql;
@@ -84,7 +85,7 @@ public final class FormerClaimReports {
      *
      * @param changes gives the statements with which a member may change a job that a worker holds
      */
-    public static Optional<Indirection> ofWriterCall(
+    public static Optional<EarlierReports> ofWriterCall(
             ProgramIndex module, Member writer, TableName table, Function<Member, Stream<SqlUse>> changes) {
         FormerPlaces places = new FormerPlaces(module);
         Function<Member, Stream<CallPaths.Write>> reportsIn = member -> changes.apply(member)
@@ -92,6 +93,6 @@ public final class FormerClaimReports {
         List<CallPaths.Write> reports = Budget.separately(
                         () -> places.withCallees(writer).flatMap(reportsIn).toList())
                 .orElse(List.of());
-        return Indirection.ofFormer(Indirection.Role.FORMER_WRITES, reports.stream());
+        return EarlierReports.EachWrite.of(reports.stream());
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.former;
 
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -89,17 +90,21 @@ public record FormerPlaces(ProgramIndex module) {
      * @param jobs gives the paths from the jobs that run the finding's code, for a table
      */
     public static Finding withJobs(Finding finding, Function<String, List<CallPaths.Entry>> jobs) {
-        Indirection former = finding.indirection().orElse(null);
-        if (former == null || !former.isFormer()) {
+        if (!(finding.identity().earlier().orElse(null) instanceof EarlierReports.Moved former)) {
             return finding;
         }
-        Set<String> names = former.setUps().stream()
+        Set<String> names = former.reports().stream()
                 .map(CallPaths.Write::table)
                 .distinct()
                 .flatMap(table -> jobs.apply(table).stream())
                 .flatMap(path -> path.jobs().stream())
                 .map(CallPaths.Job::name)
                 .collect(Collectors.toSet());
-        return finding.through(Optional.of(new Indirection(former.role(), names, "", former.setUps())));
+        return finding.replacing(Optional.of(former.runBy(names)));
+    }
+
+    /** Whether the same fault was reported at other places. */
+    public static boolean hasMoved(Finding finding) {
+        return finding.identity().earlier().filter(EarlierReports.Moved.class::isInstance).isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.former;
 
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.Suppressions;
@@ -52,7 +53,7 @@ public record FormerReports(ProgramIndex module) {
         Set<String> names = places.stream().map(CodeSummaries::name).collect(Collectors.toSet());
         return suppressed
                 ? finding.as(Rule.UnverifiableEpoch)
-                : finding.through(Optional.of(new Indirection(Indirection.Role.FOREIGN_EPOCH, names, "", makers)));
+                : finding.replacing(Optional.of(new EarlierReports.Makers(names, makers)));
     }
 
     private boolean isSuppressed(Member member) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.former;
 
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -45,24 +46,23 @@ public record FormerWrappers(ProgramIndex module) {
         if (finding.rule() == Rule.UnfencedAcknowledgement) {
             return known;
         }
-        return through(known, write(body, use, finding.table().orElse("")).stream());
+        return replacing(known, write(body, use, finding.table().orElse("")).stream());
     }
 
     /** Returns a finding about a caller with the writes that were reported in its place. */
     public Finding addTo(Finding finding, Member member, MethodSummaries summaries) {
         if (!OF_CALLERS.contains(finding.rule())
-                || finding.indirection().filter(Indirection::isFormer).isPresent()
+                || FormerPlaces.hasMoved(finding)
                 || !usesWrappers()) {
             return finding;
         }
         return Budget.separately(() -> reached(member, new Span(finding.start(), finding.end()), summaries))
-                .map(writes -> through(finding, writes.stream()))
+                .map(writes -> replacing(finding, writes.stream()))
                 .orElse(finding);
     }
 
-    private static Finding through(Finding finding, Stream<CallPaths.Write> writes) {
-        return finding.through(
-                Indirection.ofFormer(Indirection.Role.FORMER_WRITES, writes).or(finding::indirection));
+    private static Finding replacing(Finding finding, Stream<CallPaths.Write> writes) {
+        return finding.replacing(EarlierReports.EachWrite.of(writes).or(finding.identity()::earlier));
     }
 
     private boolean usesWrappers() {

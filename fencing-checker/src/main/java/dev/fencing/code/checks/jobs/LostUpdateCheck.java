@@ -92,7 +92,7 @@ final class LostUpdateCheck {
                         undoneWriter(member, site, entity, table).ifPresent(writer -> {
                             reported.add(table);
                             Finding finding = problem(site, entity, table, writer)
-                                    .formerly(otherChanges(member, sites, site, table))
+                                    .replacing(otherChanges(member, sites, site, table))
                                     .in(member.in().file());
                             findings.add(
                                     findings.allowances(member), finding.advising(fix(member, sites, entity, table)));

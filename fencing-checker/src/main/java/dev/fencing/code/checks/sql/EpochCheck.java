@@ -55,7 +55,7 @@ public final class EpochCheck {
                         Set.of(),
                         makesObjectOfOtherModule(body, passed)
                                 ? finding.through(
-                                        Optional.of(new Indirection(Indirection.Role.UNSEEN_USE, Set.of(), "")))
+                                        Optional.of(new Indirection.UnseenUse()))
                                 : new FormerReports(body.module()).addTo(finding, other, body));
             } else if (passed.source() instanceof Provenance.Unknown
                     && (reportsUnknown(body)

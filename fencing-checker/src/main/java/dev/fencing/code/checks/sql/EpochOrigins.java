@@ -35,7 +35,7 @@ public record EpochOrigins(ProgramIndex module, SourceFile file) {
     /** Adds the origin to a finding that stands at an epoch. One about SQL may stand at its statement instead. */
     public Finding addTo(Finding finding) {
         boolean isAtEpoch = (finding.rule() == Rule.EpochNotFromClaim || finding.rule() == Rule.UnverifiableEpoch)
-                && finding.statement().isEmpty();
+                && finding.identity().statement().isEmpty();
         return isAtEpoch ? addTo(finding, new Span(finding.start(), finding.end())) : finding;
     }
 
@@ -45,7 +45,7 @@ public record EpochOrigins(ProgramIndex module, SourceFile file) {
         return summaries
                 .expression(file, epoch)
                 .flatMap(use -> Budget.separately(() -> origin(use)))
-                .flatMap(origin -> summaries.summarised(finding, file).code().map(code -> code.ofEpoch(origin)))
+                .flatMap(origin -> summaries.summarised(finding, file).identity().code().map(code -> code.ofEpoch(origin)))
                 .map(finding::in)
                 .orElse(finding);
     }

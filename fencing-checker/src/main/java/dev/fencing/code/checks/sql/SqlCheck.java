@@ -172,9 +172,9 @@ public record SqlCheck(
             } else if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use), body.place());
             }
-            if (use.generated().isPresent() && placed.statement().isPresent()) {
-                placed = placed.about(placed.statement().get().withoutText());
-            } else if (use.is(SqlUse.Trait.OF_HELPER) && placed.statement().isPresent()) {
+            if (use.generated().isPresent() && placed.identity().statement().isPresent()) {
+                placed = placed.about(placed.identity().statement().get().withoutText());
+            } else if (use.is(SqlUse.Trait.OF_HELPER) && placed.identity().statement().isPresent()) {
                 placed = new FormerWrappers(module).addTo(placed, body, use);
             }
             if (!placed.edits().isEmpty() && use.hasSeveralValues()) {

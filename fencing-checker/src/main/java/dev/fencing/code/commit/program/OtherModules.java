@@ -97,7 +97,7 @@ public final class OtherModules {
 
     /** A method without a caller in this module may be one that only the handlers of a later module call. */
     private boolean mayBeOfRequests(Finding finding) {
-        List<CallPaths.Entry> entries = finding.paths().map(CallPaths::entries).orElse(List.of());
+        List<CallPaths.Entry> entries = finding.evidence().paths().map(CallPaths::entries).orElse(List.of());
         Optional<FencedTable> table = finding.table().map(Names::table).flatMap(tables::fenced);
         return table.filter(FencedTable::requestsMayWrite).isPresent()
                 && !entries.isEmpty()
@@ -106,8 +106,8 @@ public final class OtherModules {
 
     static boolean needsPlugin(Finding finding) {
         return finding.faultKind() == FaultKind.UNSEEN_WORKER
-                || finding.indirection()
-                        .filter(each -> each.role() == Indirection.Role.UNSEEN_USE)
+                || finding.evidence().indirection()
+                        .filter(Indirection.UnseenUse.class::isInstance)
                         .isPresent();
     }
 
@@ -181,7 +181,7 @@ public final class OtherModules {
 
     /** Only an entity, or a row that is selected by its key, can be the one that a check holds. */
     boolean mayWriteHeldRow(Finding finding, Member member) {
-        return finding.order().isEmpty() && (!isOfSql(finding, member) || writesByKey(member));
+        return finding.evidence().order().isEmpty() && (!isOfSql(finding, member) || writesByKey(member));
     }
 
     boolean mayEndJob(Finding finding, Member member) {
@@ -194,7 +194,7 @@ public final class OtherModules {
     }
 
     boolean isOfSql(Finding finding, Member member) {
-        return finding.statement().isPresent()
+        return finding.identity().statement().isPresent()
                 && (member.field().isPresent()
                         || model.statementsIn(member).stream()
                                 .anyMatch(role -> role.rowWrite().isPresent()));
@@ -213,8 +213,8 @@ public final class OtherModules {
 
     /** A caller's lock can show that the row is free, but no caller mends a claim that leaves the epoch alone. */
     boolean mayFollowLock(Finding finding, Member member) {
-        String sql = letters(finding.statement().orElseThrow().text());
-        return finding.order().isEmpty()
+        String sql = letters(finding.identity().statement().orElseThrow().text());
+        return finding.evidence().order().isEmpty()
                 && !member.method().parameters().isEmpty()
                 && model.links().above(Stream.of(member)).stream().anyMatch(model::claims)
                 && tables.claims().stream().anyMatch(table -> sql.contains(letters(table.epochColumn())));

@@ -242,7 +242,7 @@ public final class EntityQueries {
     }
 
     private static Finding withStoredDigest(Finding finding, ParsedSql plain) {
-        return finding.statement()
+        return finding.identity().statement()
                 .filter(digest -> digest.equals(plain.digest()))
                 .map(digest -> {
                     StatementDigest stored = plain.storedDigest();
@@ -272,7 +272,7 @@ public final class EntityQueries {
                 .orElse(CheckResult.empty());
         return Results.filter(
                 all,
-                each -> each.indirection().isPresent(),
+                each -> each.evidence().indirection().isPresent(),
                 each -> each.indirection().isPresent());
     }
 

@@ -1,0 +1,10 @@
+package dev.fencing.rule;
+
+import java.util.Optional;
+
+/**
+ * What is wrong at a finding.
+ *
+ * @param table the table, as declared
+ */
+public record Fault(Optional<String> table, String message, FaultKind kind) {}
