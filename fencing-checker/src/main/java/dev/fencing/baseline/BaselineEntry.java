@@ -20,7 +20,7 @@ public record BaselineEntry(
     public static final int CURRENT = 4;
 
     /** The first version with owners. Its lines mean the same in today's files, so git can merge the two. */
-    static final int WITH_OWNERS = 3;
+    public static final int WITH_OWNERS = 3;
 
     private static final int LONGEST_TEXT = 120;
 
@@ -65,7 +65,7 @@ public record BaselineEntry(
         }
 
         /** Returns the method that is the job or registers it, such as {@code Nightly.run}. */
-        String method() {
+        public String method() {
             return job.replaceFirst("[(/].*", "");
         }
     }
@@ -76,7 +76,7 @@ public record BaselineEntry(
     }
 
     /** Entries with the same key are counted together. */
-    record Key(String path, String job, String writer, String source, String rule, String fingerprint, int version) {}
+    public record Key(String path, String job, String writer, String source, String rule, String fingerprint, int version) {}
 
     /**
      * What is written, wherever that is. Only entries and occurrences of one identity can match.
@@ -84,31 +84,31 @@ public record BaselineEntry(
      * @param rule empty for a path, whose rule depends on where its finding is shown
      * @param caller empty for any job
      */
-    record Identity(String fingerprint, String rule, String caller) {
-        static Identity ofJobs(String fingerprint) {
+    public record Identity(String fingerprint, String rule, String caller) {
+        public static Identity ofJobs(String fingerprint) {
             return new Identity(fingerprint, "", "");
         }
     }
 
     /** A job, or all other code in a file. */
-    record Caller(String path, String job) {}
+    public record Caller(String path, String job) {}
 
     /** A statement in its member, whoever runs it. */
-    record Write(String fingerprint, String source, String writer) {}
+    public record Write(String fingerprint, String source, String writer) {}
 
-    Key key() {
+    public Key key() {
         return new Key(path, owner.job(), owner.writer(), owner.source(), rule, fingerprint, version);
     }
 
-    Identity identity() {
+    public Identity identity() {
         return new Identity(fingerprint, owner.isOfFinding() ? rule : "", owner.isJob() ? "" : owner.job());
     }
 
-    Caller caller() {
+    public Caller caller() {
         return new Caller(path, owner.job());
     }
 
-    Write write() {
+    public Write write() {
         return new Write(fingerprint, owner.source(), owner.writer());
     }
 
@@ -123,12 +123,12 @@ public record BaselineEntry(
     }
 
     /** Whether it is only about the warning that a caller is unknown, which does not do for an error. */
-    boolean isWarning() {
+    public boolean isWarning() {
         return rule.equals(Rule.UnknownEntryPoint.id());
     }
 
     /** Returns the line at a position as an entry records it. */
-    static String text(CharSequence source, int position) {
+    public static String text(CharSequence source, int position) {
         int at = Math.max(0, Math.min(position, source.length()));
         int start = at;
         while (start > Math.max(0, at + 1 - CONTEXT) && !isLineEnd(source.charAt(start - 1))) {
@@ -142,7 +142,7 @@ public record BaselineEntry(
         return printable(line.length() > LONGEST_TEXT ? line.substring(0, LONGEST_TEXT) + "…" : line);
     }
 
-    static String printable(String text) {
+    public static String printable(String text) {
         return UNPRINTABLE.matcher(text).replaceAll("\uFFFD");
     }
 
@@ -154,16 +154,16 @@ public record BaselineEntry(
         return new BaselineEntry(path, rule, fingerprint, newCount, text, version, table, owner);
     }
 
-    BaselineEntry withRule(String newRule) {
+    public BaselineEntry withRule(String newRule) {
         return new BaselineEntry(path, newRule, fingerprint, count, text, version, table, owner);
     }
 
-    BaselineEntry withMethods(List<String> methods) {
+    public BaselineEntry withMethods(List<String> methods) {
         Owner listed = new Owner(owner.job(), owner.evidence(), owner.writer(), owner.source(), methods);
         return new BaselineEntry(path, rule, fingerprint, count, text, version, table, listed);
     }
 
-    BaselineEntry withVersion(int newVersion) {
+    public BaselineEntry withVersion(int newVersion) {
         return new BaselineEntry(path, rule, fingerprint, count, text, newVersion, table, owner);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.baseline;
 
+import dev.fencing.baseline.match.Occurrences;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.EntityOperations;
@@ -11,14 +12,14 @@ import java.util.stream.Stream;
  * The entries for what a job does with an entity. It has one for each attribute that it changes, and one for each kind
  * of save, however many setters and calls there are. A delete counts in each place, as a statement does.
  */
-final class EntityEntries {
+public final class EntityEntries {
 
     private static final String CHANGE_TEXT = "dirty checking";
 
     private EntityEntries() {}
 
     /** Returns the occurrence that stands for a write in one place. */
-    static Occurrence of(Occurrence write) {
+    public static Occurrence of(Occurrence write) {
         String operation = operation(write);
         if (!write.entry().owner().isJob() || operation.isEmpty() || operation.equals(EntityOperations.DELETE)) {
             return write;
@@ -37,35 +38,17 @@ final class EntityEntries {
                 .replacing(write);
     }
 
-    /** Returns the occurrence of release 0.8.0, which had one for all changes and saves, and one for all deletes. */
-    static Optional<Occurrence> coarse(Occurrence write) {
-        if (!write.entry().owner().isJob()) {
-            return Optional.empty();
-        }
-        return coarseOperation(write)
-                .map(operation -> ofJob(
-                        write,
-                        Occurrences.hash(write.entry().table(), operation),
-                        operation + " of an entity",
-                        List.of()));
-    }
-
     /** Returns the fingerprints that a write may have for a job whose part of the path is out of view. */
-    static Stream<String> possibleFingerprints(Occurrence write) {
+    public static Stream<String> possibleFingerprints(Occurrence write) {
         // Only the caller may know whether the saved object is new.
         Stream<String> operations = isSave(write)
                 ? Stream.of(EntityOperations.SAVE, EntityOperations.SAVE_NEW)
                 : Stream.of(operation(write)).filter(each -> !each.isEmpty());
-        return Stream.concat(
-                        operations.map(each -> fingerprint(write, each)),
-                        coarseOperation(write)
-                                .map(each -> Occurrences.hash(write.entry().table(), each))
-                                .stream())
-                .distinct();
+        return operations.map(each -> fingerprint(write, each));
     }
 
     /** Saving a loaded entity only writes its changed attributes, so a job that may change or save it needs no more. */
-    static boolean impliesSave(BaselineEntry entry, Occurrence write) {
+    public static boolean impliesSave(BaselineEntry entry, Occurrence write) {
         return operation(write).equals(EntityOperations.SAVE)
                 && entry.isOfEntity()
                 && entry.table().equals(write.entry().table())
@@ -75,15 +58,15 @@ final class EntityEntries {
 
     /**
      * Whether a change is a call of an entry's writer. A method that changes its parameter is reported itself only as
-     * long as no caller is known, and a later release may find one.
+     * long as no caller is known, and a later run may find one.
      */
-    static boolean isMadeByWriterOf(BaselineEntry entry, Occurrence write) {
+    public static boolean isMadeByWriterOf(BaselineEntry entry, Occurrence write) {
         return operation(write).equals(EntityOperations.CHANGE)
                 && write.code().orElseThrow().callees().contains(entry.owner().writer());
     }
 
     private static String fingerprint(Occurrence write, String operation) {
-        return Occurrences.hash(
+        return EntryHashes.of(
                 write.entry().table(),
                 switch (operation) {
                     case EntityOperations.CHANGE ->
@@ -93,22 +76,17 @@ final class EntityEntries {
                 });
     }
 
-    private static Optional<String> coarseOperation(Occurrence write) {
-        return isSave(write) || operation(write).equals(EntityOperations.CHANGE)
-                ? Optional.of(EntityOperations.SAVE)
-                : Optional.of(operation(write)).filter(EntityOperations.DELETE::equals);
-    }
-
-    private static boolean isSave(Occurrence write) {
+    public static boolean isSave(Occurrence write) {
         return operation(write).equals(EntityOperations.SAVE)
                 || operation(write).equals(EntityOperations.SAVE_NEW);
     }
 
-    private static String operation(Occurrence write) {
+    public static String operation(Occurrence write) {
         return write.code().map(CodeSummary::operation).orElse("");
     }
 
-    private static Occurrence ofJob(Occurrence write, String fingerprint, String text, List<String> methods) {
+    /** Returns the occurrence of a write whose entry is for all places in its job. */
+    public static Occurrence ofJob(Occurrence write, String fingerprint, String text, List<String> methods) {
         BaselineEntry entry = write.entry();
         Owner owner = new Owner(entry.owner().job(), entry.owner().evidence(), "", entry.path(), methods);
         return new Occurrence(

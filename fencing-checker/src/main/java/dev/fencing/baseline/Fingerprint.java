@@ -1,12 +1,12 @@
 package dev.fencing.baseline;
 
+import dev.fencing.baseline.earlier.LegacyFingerprints;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.Map;
 
 /**
- * A finding with its hashes of versions 1 and 2, which SARIF also uses. Version 1 is computed on demand, because few
- * runs need it.
+ * A finding with the text of its file, and its hash of version 2, which SARIF also uses.
  */
 public final class Fingerprint {
 
@@ -27,30 +27,21 @@ public final class Fingerprint {
         return current;
     }
 
-    /** Returns the version 1 hash. */
-    public String legacy() {
-        return LegacyFingerprints.of(finding, text);
-    }
-
     public Finding finding() {
         return finding;
     }
 
-    String text() {
+    public String text() {
         return text;
     }
 
     /** Returns the file's text if an entry may quote it, and otherwise nothing. */
-    String quotableText() {
+    public String quotableText() {
         return isQuotable ? text : "";
     }
 
-    String line() {
+    public String line() {
         return BaselineEntry.text(text, finding.start());
-    }
-
-    Map<String, Rule> legacyCandidates() {
-        return LegacyFingerprints.candidates(finding, text);
     }
 
     @Override

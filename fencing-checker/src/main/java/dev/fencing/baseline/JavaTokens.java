@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Finds the tokens of the Java statement at a position. It is lexical, so that fingerprints do not depend on the
  * version of a parser or on whether the file compiles.
  */
-final class JavaTokens {
+public final class JavaTokens {
 
     private static final String TEXT_BLOCK = "\"\"\"";
 
@@ -20,7 +20,7 @@ final class JavaTokens {
     /** The end of each token by its start. */
     private final NavigableMap<Integer, Integer> tokens = new TreeMap<>();
 
-    JavaTokens(String text) {
+    public JavaTokens(String text) {
         this.text = text;
         int at = 0;
         while (at < text.length()) {
@@ -46,7 +46,7 @@ final class JavaTokens {
     }
 
     /** Whether the position is in a string literal. */
-    boolean isLiteral(int position) {
+    public boolean isLiteral(int position) {
         Map.Entry<Integer, Integer> token = tokens.floorEntry(position);
         return token != null && position < token.getValue() && text.charAt(token.getKey()) == '"';
     }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Tells migrations apart as their tools do: by the version in the name of a file, or by the id of a changeSet. A
  * statement that moves to another migration runs again, on live data, so it does not take its entry along.
  */
-final class Migrations {
+public final class Migrations {
 
     private static final String CHANGE_SET = "changeSet ";
 
@@ -32,7 +32,7 @@ final class Migrations {
     private final NavigableMap<Integer, String> changeSets = new TreeMap<>();
 
     /** Finds the changeSets of a file. It is lexical, so that entries do not depend on the version of a reader. */
-    Migrations(CharSequence text) {
+    public Migrations(CharSequence text) {
         ID.matcher(text)
                 .results()
                 .forEach(found -> IntStream.rangeClosed(1, found.groupCount())
@@ -42,12 +42,12 @@ final class Migrations {
     }
 
     /** Returns the changeSet at a position, as the writer of an entry. */
-    Optional<String> changeSet(int position) {
+    public Optional<String> changeSet(int position) {
         return Optional.ofNullable(changeSets.floorEntry(position)).map(Map.Entry::getValue);
     }
 
     /** Whether the statement of an entry would be run anew by the migration in which {@code heir} stands. */
-    static boolean runsAgain(BaselineEntry entry, BaselineEntry heir) {
+    public static boolean runsAgain(BaselineEntry entry, BaselineEntry heir) {
         String writer = entry.owner().writer();
         if (writer.startsWith(CHANGE_SET) || heir.owner().writer().startsWith(CHANGE_SET)) {
             return !writer.equals(heir.owner().writer());

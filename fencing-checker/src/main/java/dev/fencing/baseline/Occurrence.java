@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param path its write, if the finding is about who runs that
  * @param former the occurrence that stood for it in version 3, if that was another
  */
-record Occurrence(
+public record Occurrence(
         BaselineEntry entry,
         Position position,
         CallPaths.Job job,
@@ -28,12 +28,12 @@ record Occurrence(
         Optional<Occurrence> former) {
 
     /** Tells a statement from copies of it, by the code that runs it and the place of its text. */
-    record Position(String type, String member, int call, String source, int statement) {
+    public record Position(String type, String member, int call, String source, int statement) {
         static final Position NONE = new Position("", "", 0, "", 0);
     }
 
     /** It is the same for each path and finding that leads to one occurrence. */
-    record Id(
+    public record Id(
             BaselineEntry.Caller caller,
             int task,
             BaselineEntry.Identity identity,
@@ -41,7 +41,7 @@ record Occurrence(
             Position position,
             Optional<Finding> finding) {}
 
-    Id id() {
+    public Id id() {
         return new Id(
                 entry.caller(),
                 job.start(),
@@ -52,7 +52,7 @@ record Occurrence(
     }
 
     /** Keeps one of the occurrences with the same id, and prefers that of an error. */
-    static List<Occurrence> distinct(Stream<Occurrence> all) {
+    public static List<Occurrence> distinct(Stream<Occurrence> all) {
         Map<Id, Occurrence> byId = new LinkedHashMap<>();
         all.forEach(
                 each -> byId.merge(each.id(), each, (one, other) -> one.entry().isWarning() ? other : one));
@@ -60,27 +60,22 @@ record Occurrence(
     }
 
     /** Returns this occurrence in the place of one of version 3. */
-    Occurrence replacing(Occurrence old) {
+    public Occurrence replacing(Occurrence old) {
         return new Occurrence(entry, position, job, finding, start, path, Optional.of(old));
     }
 
-    /** Returns the occurrences that stood for it in earlier releases, the oldest first. */
-    Stream<Occurrence> olderForms() {
-        return Stream.concat(former.stream(), EntityEntries.coarse(this).stream());
-    }
-
     /** Returns it as the write in one place, even if its entry is for all places. */
-    Occurrence inPlace() {
+    public Occurrence inPlace() {
         return entry.isOfEntity() ? former.orElse(this) : this;
     }
 
     /** Returns the summary of its write, if that is in Java or Kotlin. */
-    Optional<CodeSummary> code() {
+    public Optional<CodeSummary> code() {
         return path.flatMap(each -> each.write().write().at().identity().code());
     }
 
     /** Returns the calls from its entry point to its write. */
-    List<CallPaths.Place> chain() {
+    public List<CallPaths.Place> chain() {
         return path.map(each -> CallPaths.chain(each.entry(), each.write()))
                 .or(() -> start.map(CallPaths.Entry::calls))
                 .orElse(List.of());

@@ -14,12 +14,12 @@ import java.util.stream.Stream;
  * <p>The entry of a job is listed under the job's file, so that a check of that file decides whether it is still
  * needed.
  */
-record PathIdentity(Finding finding, CallPaths.Entry entry, CallPaths.Write write) {
+public record PathIdentity(Finding finding, CallPaths.Entry entry, CallPaths.Write write) {
 
     private static final String NO_JOB = "-";
 
     /** Returns the pairs of an entry point and a write that a finding stands for. */
-    static List<PathIdentity> of(Finding finding, CallPaths paths) {
+    public static List<PathIdentity> of(Finding finding, CallPaths paths) {
         return paths.entries().stream()
                 .flatMap(entry -> paths.writes().stream()
                         .filter(write -> write.table().equals(entry.table()))
@@ -28,16 +28,16 @@ record PathIdentity(Finding finding, CallPaths.Entry entry, CallPaths.Write writ
     }
 
     /** Whether a fingerprint has this form. Others identify the statement at which a finding was shown. */
-    static boolean isOne(String fingerprint) {
+    public static boolean isOne(String fingerprint) {
         return fingerprint.contains("@");
     }
 
-    boolean isOfJob() {
+    public boolean isOfJob() {
         return entry.origin() == CallPaths.Origin.JOB;
     }
 
     /** Returns the file under which the baseline lists it. */
-    String path() {
+    public String path() {
         return isOfJob()
                 ? entry.first().at().path()
                 : write.write().isCompiled()
@@ -46,16 +46,16 @@ record PathIdentity(Finding finding, CallPaths.Entry entry, CallPaths.Write writ
     }
 
     /** Returns the end of the fingerprint. */
-    String origin() {
+    public String origin() {
         return "@" + (isOfJob() ? entry.first().member() : NO_JOB);
     }
 
     /** Returns the beginning of the fingerprint, which does not depend on what is wrong with the paths. */
-    String hash(Function<CallPaths.Place, Fingerprints> files) {
+    public String hash(Function<CallPaths.Place, Fingerprints> files) {
         return hash(write, files);
     }
 
-    static String hash(CallPaths.Write write, Function<CallPaths.Place, Fingerprints> files) {
+    public static String hash(CallPaths.Write write, Function<CallPaths.Place, Fingerprints> files) {
         CallPaths.Place place = write.write();
         return StatementDigest.of(Stream.concat(
                         Stream.of(
@@ -73,7 +73,7 @@ record PathIdentity(Finding finding, CallPaths.Entry entry, CallPaths.Write writ
     /** Tells it from others with the same fingerprint, each of which uses up one count of an entry. */
     record Key(String path, String origin, String table, String type, String member, int start) {}
 
-    Key key() {
+    public Key key() {
         CallPaths.Place place = write.write();
         return new Key(
                 path(),
@@ -85,7 +85,7 @@ record PathIdentity(Finding finding, CallPaths.Entry entry, CallPaths.Write writ
     }
 
     /** Returns the line of the write, or of the finding if the write has no source. */
-    String text() {
+    public String text() {
         CallPaths.Place place = write.write().isCompiled() ? write.calls().get(0) : write.write();
         return BaselineEntry.text(place.text(), place.at().start());
     }

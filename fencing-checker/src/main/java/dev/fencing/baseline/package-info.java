@@ -1,4 +1,7 @@
-/** The baseline file and its matching with findings, shared by javac, the Maven plugin and the command line. */
+/**
+ * The baseline file, its entries, and the occurrences of findings that they accept. javac, the build plugins and the
+ * command line share it.
+ */
 @NullMarked
 package dev.fencing.baseline;
 

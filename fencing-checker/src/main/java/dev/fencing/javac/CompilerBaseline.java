@@ -4,7 +4,7 @@ import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineException;
 import dev.fencing.baseline.BaselineFile;
-import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.baseline.match.BaselineMatcher;
 import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.SourceView;

@@ -64,7 +64,7 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
      * A shortest path from an entry point, which ends at the finding.
      *
      * @param table the table that it is rejected for
-     * @param others further places at which a release has reported the same entry point
+     * @param others further places at which a stored baseline may have the same entry point
      * @param jobs the jobs that begin here. A method that registers tasks can begin several.
      * @param uncalled whether the path begins here only because no caller is in view
      */
@@ -81,7 +81,7 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
      *
      * @param write the place that identifies the write. In generic code, that is the call that tells the entity.
      * @param sql the hash of its SQL, if the sources have that
-     * @param others further places at which a release has reported the same write
+     * @param others further places at which a stored baseline may have the same write
      * @param indirection the foreign keys and triggers through which it reaches the table
      */
     public record Write(

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  *
  * @param others the databases that may run the text instead
  * @param stored returns the dialect in which baselines hash the text
- * @param formerHashes returns the hashes of the write at a source offset, if earlier releases split its file elsewhere
+ * @param earlierHashes returns the other hashes that the write at a source offset may have in stored baselines
  */
 public record Reading(
         Dialect database,
@@ -21,7 +21,7 @@ public record Reading(
         ScriptRunner runner,
         boolean backslashEscapes,
         Supplier<Dialect> stored,
-        IntFunction<List<String>> formerHashes)
+        IntFunction<List<String>> earlierHashes)
         implements Dialect {
 
     /** What decided the database. */
@@ -34,14 +34,14 @@ public record Reading(
     }
 
     public Reading on(Dialect other) {
-        return new Reading(other, basis, others, runner, other.backslashEscapes(), stored, formerHashes);
+        return new Reading(other, basis, others, runner, other.backslashEscapes(), stored, earlierHashes);
     }
 
     public Reading withBackslashEscapes(boolean escapes) {
-        return new Reading(database, basis, others, runner, escapes, stored, formerHashes);
+        return new Reading(database, basis, others, runner, escapes, stored, earlierHashes);
     }
 
-    public Reading withFormerHashes(IntFunction<List<String>> hashes) {
+    public Reading withEarlierHashes(IntFunction<List<String>> hashes) {
         return new Reading(database, basis, others, runner, backslashEscapes, stored, hashes);
     }
 

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  *     it
  * @param holes the source offsets of the parts that are computed at run time; {@link #equals} ignores them
  * @param whole all of the SQL, if it is a string that a program runs; {@link #equals} ignores it
- * @param formerHashes the hashes of the statement as earlier releases read it; empty if they saw the same tokens, or no
- *     such statement. For internal use; {@link #equals} ignores it
+ * @param earlierHashes the other hashes that it may have in stored baselines; {@link #equals} ignores them
  */
 public record StatementDigest(
         String hash,
@@ -29,7 +28,7 @@ public record StatementDigest(
         String text,
         List<Integer> holes,
         Optional<SqlText> whole,
-        List<String> formerHashes) {
+        List<String> earlierHashes) {
 
     private static final int LONGEST_TEXT = 200;
 
@@ -38,23 +37,12 @@ public record StatementDigest(
 
     public StatementDigest {
         holes = List.copyOf(holes);
-        formerHashes = List.copyOf(formerHashes);
+        earlierHashes = List.copyOf(earlierHashes);
     }
 
-    /** Creates a digest that had one other hash in earlier releases. */
-    public StatementDigest(
-            String hash,
-            boolean complete,
-            String text,
-            List<Integer> holes,
-            Optional<SqlText> whole,
-            String formerHash) {
-        this(hash, complete, text, holes, whole, formerHash.equals(hash) ? List.of() : List.of(formerHash));
-    }
-
-    /** Creates a digest that is the same in all releases. */
+    /** Creates a digest that has no other hash in any baseline. */
     public StatementDigest(String hash, boolean complete, String text, List<Integer> holes, Optional<SqlText> whole) {
-        this(hash, complete, text, holes, whole, hash);
+        this(hash, complete, text, holes, whole, List.of());
     }
 
     /** Creates a digest that keeps only the beginning of its SQL. */
@@ -113,14 +101,13 @@ public record StatementDigest(
                 text.length() < other.text.length() ? other.text : text,
                 Stream.concat(holes.stream(), other.holes.stream()).distinct().toList(),
                 Optional.empty(),
-                formerHashes.isEmpty() && other.formerHashes.isEmpty()
+                earlierHashes.isEmpty() && other.earlierHashes.isEmpty()
                         ? List.of()
-                        : List.of(of(Stream.of(formerHash(), other.formerHash())).hash));
+                        : List.of(of(Stream.of(earlierHash(), other.earlierHash())).hash));
     }
 
-    /** Returns the hash in baselines up to release 0.12.0, which may have ended the statement elsewhere. */
-    public String formerHash() {
-        return formerHashes.isEmpty() ? hash : formerHashes.get(0);
+    private String earlierHash() {
+        return earlierHashes.isEmpty() ? hash : earlierHashes.get(0);
     }
 
     /** Returns a copy for SQL that only stands in for what a library generates. */

@@ -2,19 +2,19 @@ package dev.fencing.guard;
 
 import java.util.Optional;
 
-/** The versions of the generated guards, newest first. A database may still have the guards of an earlier release. */
+/** The versions of the generated guards, newest first. A database may still have any of them. */
 public enum GuardVersion {
     /** Guards that read their mode from {@link ModeTable}. */
     CURRENT,
-    /** Guards of 0.5.0, whose messages say "To repair". They need not be replaced. */
+    /** Guards whose messages say "To repair". They need not be replaced. */
     WITH_REPAIR_ADVICE,
-    /** Guards of earlier releases that differ only in their messages. They need not be replaced. */
+    /** Guards that differ only in their messages. They need not be replaced. */
     WITHOUT_REPAIR_ADVICE,
-    /** Guards of earlier releases, with the same conditions, that always refuse. */
+    /** Guards with the same conditions that always refuse. */
     ENFORCING,
-    /** Guards of earlier releases, with the same conditions, that always accept and record. */
+    /** Guards with the same conditions that always accept and record. */
     OBSERVING,
-    /** The guards of the first release. They refuse the same stale writes, but also refuse non-job writers. */
+    /** Guards that refuse the same stale writes, but also refuse non-job writers. */
     JOBS_ONLY;
 
     /** Returns the mode that is built into these guards, or empty if they read it from the table. */

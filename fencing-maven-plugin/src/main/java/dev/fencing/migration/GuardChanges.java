@@ -197,7 +197,7 @@ public record GuardChanges(
         if (has(states, spellings(table, states), dialect, version)) {
             return Optional.of(table);
         }
-        // Earlier releases did not qualify a table in the usual schema, and their guards remain valid.
+        // Installed guards may not qualify a table in the usual schema, and remain valid.
         return Optional.of(table.at(Optional.empty(), table.spelling().table()))
                 .filter(released -> !table.isRelocated() && has(states, List.of(released), dialect, version));
     }

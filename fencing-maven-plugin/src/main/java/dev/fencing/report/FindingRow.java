@@ -1,5 +1,6 @@
 package dev.fencing.report;
 
+import dev.fencing.baseline.earlier.LegacyFingerprints;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
@@ -87,7 +88,7 @@ record FindingRow(
                         + Printable.clean(Offer.describe(reported.offers())),
                 Excerpt.of(path, reported.lines(), finding.start()),
                 reported.fingerprint().current(),
-                reported.fingerprint().legacy(),
+                LegacyFingerprints.of(reported.fingerprint()),
                 chains,
                 related(reported, paths),
                 offers,

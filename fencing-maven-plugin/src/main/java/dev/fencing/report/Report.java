@@ -1,8 +1,9 @@
 package dev.fencing.report;
 
+import dev.fencing.baseline.earlier.FollowedLinks;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.baseline.match.BaselineMatcher;
 import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.CheckResult;
@@ -123,7 +124,7 @@ public record Report(
 
     /** Returns the findings, without those that only decide the severity of others until a baseline is applied. */
     public List<ReportedFinding> shown() {
-        return findings.stream().filter(each -> !FollowedLinks.isHidden(each)).toList();
+        return findings.stream().filter(each -> !FollowedLinks.isHidden(each.finding())).toList();
     }
 
     /** Returns the baseline that suppresses all findings. */
@@ -138,7 +139,7 @@ public record Report(
     /** Returns a matcher that has been given these findings. */
     public BaselineMatcher match(Baseline baseline, SourceView view) {
         BaselineMatcher matcher = new BaselineMatcher(baseline, UnaryOperator.identity(), view);
-        matcher.remaining(FollowedLinks.toMatch(findings), ReportedFinding::fingerprint);
+        matcher.remaining(FollowedLinks.toMatch(findings, ReportedFinding::finding), ReportedFinding::fingerprint);
         return matcher;
     }
 
@@ -151,13 +152,13 @@ public record Report(
     public Report suppressing(Baseline baseline, SourceView view) {
         BaselineMatcher matcher = new BaselineMatcher(baseline, UnaryOperator.identity(), view);
         List<ReportedFinding> remaining =
-                matcher.remaining(FollowedLinks.toMatch(findings), ReportedFinding::fingerprint);
+                matcher.remaining(FollowedLinks.toMatch(findings, ReportedFinding::finding), ReportedFinding::fingerprint);
         Set<ReportedFinding> open = new HashSet<>(remaining);
         List<ReportedFinding> suppressed = Stream.concat(
                         baselined.stream(), shown().stream().filter(each -> !open.contains(each)))
                 .toList();
         return new Report(
-                FollowedLinks.shown(remaining, matcher),
+                shown(remaining, matcher),
                 suppressed,
                 matcher.stale().entries(),
                 sites,
@@ -165,6 +166,21 @@ public record Report(
                 entryPoints,
                 steps,
                 matcher.moved().plus(matcher.old()));
+    }
+
+    /** Returns the findings to show, given those that the matcher has left. */
+    private static List<ReportedFinding> shown(List<ReportedFinding> remaining, BaselineMatcher matcher) {
+        Set<String> failing = FollowedLinks.failing(remaining.stream()
+                .filter(each -> each.severity() == Severity.ERROR)
+                .map(ReportedFinding::finding));
+        return remaining.stream()
+                .filter(each -> !FollowedLinks.isHidden(each.finding()))
+                .map(each -> new ReportedFinding(
+                        matcher.explained(each.finding()),
+                        matcher.isAcceptedElsewhere(each.finding(), failing) ? Severity.WARNING : each.severity(),
+                        each.lines(),
+                        each.fingerprint()))
+                .toList();
     }
 
     /** Keeps only some of the findings that no baseline suppresses. */

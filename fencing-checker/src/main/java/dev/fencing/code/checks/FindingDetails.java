@@ -1,7 +1,7 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.checks.former.FormerPlaces;
-import dev.fencing.code.checks.former.FormerWrappers;
+import dev.fencing.code.checks.earlier.EarlierPlaces;
+import dev.fencing.code.checks.earlier.EarlierWrappers;
 import dev.fencing.code.checks.jobs.JobStartCheck;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.checks.sql.EpochOrigins;
@@ -28,7 +28,7 @@ public record FindingDetails(
         EpochOrigins origins = new EpochOrigins(program.module(), file);
         return Results.map(
                 CodeSummaries.of(program.orm().graph()).addTo(result, file),
-                each -> withJobs(withFormer(withLimit(origins.addTo(each), file), file), file));
+                each -> withJobs(withEarlier(withLimit(origins.addTo(each), file), file), file));
     }
 
     /** The rules for claim tables learn only that a proof has failed, and not why. */
@@ -43,14 +43,14 @@ public record FindingDetails(
     }
 
     /** Adds what a stored baseline may have recorded in the place of a finding. */
-    private Finding withFormer(Finding finding, SourceFile file) {
+    private Finding withEarlier(Finding finding, SourceFile file) {
         if (program.declarations().claims().isEmpty()
-                && !FormerPlaces.hasMoved(finding)) {
+                && !EarlierPlaces.hasMoved(finding)) {
             return finding;
         }
         return files.codeAt(finding, file)
-                .map(code -> FormerPlaces.withJobs(
-                        new FormerWrappers(program.module()).addTo(finding, code.member(), program.summaries()),
+                .map(code -> EarlierPlaces.withJobs(
+                        new EarlierWrappers(program.module()).addTo(finding, code.member(), program.summaries()),
                         table -> pathCheck.jobs(code, table)))
                 .orElse(finding);
     }

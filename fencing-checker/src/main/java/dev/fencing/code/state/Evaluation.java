@@ -52,7 +52,7 @@ public final class Evaluation {
         return seeksNames;
     }
 
-    /** Whether wrappers are followed through helpers. Releases up to 0.9.0 did not, and baselines depend on that. */
+    /** Whether wrappers are followed through helpers. Only {@code EarlierWrappers} switches that off. */
     public boolean followsWrappers() {
         return followsWrappers;
     }

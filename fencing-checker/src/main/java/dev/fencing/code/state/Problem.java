@@ -29,7 +29,7 @@ public record Problem(
         Optional<TextExpression> query,
         FixKind fixKind,
         FaultKind faultKind,
-        Optional<EarlierReports> former) {
+        Optional<EarlierReports> earlier) {
 
     public Problem(Rule rule, Span at, Optional<String> table, String message, Optional<String> remedy) {
         this(rule, at, table, message, remedy, Optional.empty(), FixKind.OTHER, FaultKind.OTHER, Optional.empty());
@@ -60,12 +60,12 @@ public record Problem(
     }
 
     public Problem fixedBy(FixKind kind) {
-        return new Problem(rule, at, table, message, remedy, query, kind, faultKind, former);
+        return new Problem(rule, at, table, message, remedy, query, kind, faultKind, earlier);
     }
 
     /** Returns a copy that is an error, although its rule has warnings too. */
     public Problem severe() {
-        return new Problem(rule, at, table, message, remedy, query, fixKind, FaultKind.SEVERE, former);
+        return new Problem(rule, at, table, message, remedy, query, fixKind, FaultKind.SEVERE, earlier);
     }
 
     /** Returns a copy that the baseline's entries for any one of these earlier reports accept. */
@@ -86,6 +86,6 @@ public record Problem(
         return Finding.of(rule, new FileRange(file.path(), at.start(), at.end()), table, message, remedy.map(Fix::of).orElse(Fix.NONE))
                 .fixedBy(fixKind)
                 .ofKind(faultKind)
-                .replacing(former);
+                .replacing(earlier);
     }
 }

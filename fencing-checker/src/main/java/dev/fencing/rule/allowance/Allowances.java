@@ -121,8 +121,7 @@ public final class Allowances {
     }
 
     /**
-     * Releases up to 0.8.0 asked for an allowance on a back-fill of a claim table, and an applied migration must not
-     * change.
+     * An applied migration may have an allowance on a back-fill of a claim table, and it must not change.
      */
     private boolean mayBeBackFill(PendingResult result) {
         return origin instanceof SqlOrigin.Migration

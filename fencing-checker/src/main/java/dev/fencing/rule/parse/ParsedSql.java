@@ -94,7 +94,7 @@ public final class ParsedSql {
         return text;
     }
 
-    public Dialect dialect() {
+    public Reading dialect() {
         return dialect;
     }
 
@@ -148,39 +148,9 @@ public final class ParsedSql {
         return StatementDigest.of(same.text(), same.start(), same.end(), stored.fingerprintDialect());
     }
 
-    /** Whether the dialect of the fingerprints, in which releases up to 0.12.0 read the text, may see other tokens. */
-    public boolean wasReadDifferently() {
-        return !fingerprintDialect().id().equals(dialect.id())
-                || !substituted().split().ambiguous().isEmpty();
-    }
-
-    /**
-     * Visits the statements, their writes and their schema changes in the dialect of the fingerprints.
-     *
-     * @param wanted selects the statements of a long text, so that a dump is not parsed twice
-     */
-    public void forEachFormerExtent(Predicate<Tokens> wanted, Consumer<Tokens> action) {
-        forEachExtent(fingerprintDialect(), wanted, action);
-        if (dialect.basis() == Reading.Basis.DRIVER
-                && !substituted().split().ambiguous().isEmpty()) {
-            // Release 0.13.0 did not know every driver.
-            forEachExtent(dialect.on(Dialects.named("auto")), wanted, action);
-        }
-    }
-
-    private void forEachExtent(Dialect former, Predicate<Tokens> wanted, Consumer<Tokens> action) {
-        for (Statement statement : Statements.split(substitutedText(), former)) {
-            if (isShort() || wanted.test(statement.tokens())) {
-                RowChunks.forEach(statement, former, chunk -> {
-                    ParsedStatement parsed = WriteFinder.parse(chunk, former);
-                    parsed.writes().forEach(write -> action.accept(parsed.extentOf(write)));
-                    if (!chunk.dataOnly()) {
-                        SchemaChanges.in(parsed, former).forEach(change -> action.accept(change.at()));
-                    }
-                    action.accept(chunk.tokens());
-                });
-            }
-        }
+    /** Whether the dialects that the text may have disagree on where a string, a comment or a statement ends. */
+    public boolean isAmbiguous() {
+        return !substituted().split().ambiguous().isEmpty();
     }
 
     private int tokensBefore(int offset) {
@@ -213,7 +183,7 @@ public final class ParsedSql {
     }
 
     /** Returns the text with psql variables substituted. The offsets of the statements' tokens refer to this text. */
-    SqlText substitutedText() {
+    public SqlText substitutedText() {
         return substituted().text();
     }
 
@@ -242,7 +212,7 @@ public final class ParsedSql {
     }
 
     /** Whether the text is short enough for its parsed statements to be cached. */
-    boolean isShort() {
+    public boolean isShort() {
         return text.length() <= SHORT_TEXT;
     }
 

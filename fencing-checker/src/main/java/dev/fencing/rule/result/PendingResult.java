@@ -1,5 +1,6 @@
 package dev.fencing.rule.result;
 
+import dev.fencing.rule.parse.Extent;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.WriteSite.Effect;
 import dev.fencing.rule.message.Diagnostic;

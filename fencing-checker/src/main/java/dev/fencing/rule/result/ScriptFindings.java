@@ -1,5 +1,7 @@
 package dev.fencing.rule.result;
 
+import dev.fencing.rule.earlier.EarlierHashes;
+import dev.fencing.rule.parse.Digests;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -24,12 +26,14 @@ public final class ScriptFindings {
 
     private final ParsedScript script;
     private final Digests digests;
+    private final EarlierHashes earlier;
 
     private ScriptFindings(ParsedScript script, List<PendingResult> results) {
         NavigableSet<Integer> starts = new TreeSet<>();
         results.stream().filter(PendingResult::isViolation).forEach(each -> starts.add(each.start()));
         this.script = script;
-        this.digests = new Digests(script, starts);
+        this.digests = new Digests(script);
+        this.earlier = new EarlierHashes(script, digests, starts);
     }
 
     /** Returns the findings in source order, and a site for every write. */
@@ -68,7 +72,7 @@ public final class ScriptFindings {
                 .at(script.path(), result.start(), result.end(), result.table())
                 .through(result.indirection());
         return result.extents().stream()
-                .map(digests::withFormerHashes)
+                .map(extent -> earlier.addTo(digests.of(extent), extent))
                 .reduce(StatementDigest::and)
                 .map(finding::about)
                 .orElse(finding);

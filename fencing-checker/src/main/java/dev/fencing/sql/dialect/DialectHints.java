@@ -100,7 +100,7 @@ public final class DialectHints {
     }
 
     /**
-     * Returns the dialect in which baselines hash a text. As in early releases, hints in strings and comments count.
+     * Returns the dialect in which baselines hash a text. Hints in strings and comments count for that.
      */
     public static Dialect stored(String text) {
         String prefix = prefix(text);

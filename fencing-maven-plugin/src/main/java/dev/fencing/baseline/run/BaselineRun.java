@@ -3,7 +3,7 @@ package dev.fencing.baseline.run;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
-import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.baseline.match.BaselineMatcher;
 import dev.fencing.baseline.Fingerprint;
 import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.CheckConfig;

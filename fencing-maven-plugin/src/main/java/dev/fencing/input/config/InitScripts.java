@@ -1,11 +1,12 @@
 package dev.fencing.input.config;
 
+import dev.fencing.input.earlier.EarlierScripts;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.Separators;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.result.FormerSplits;
+import dev.fencing.rule.earlier.EarlierSplits;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.ScriptRunner;
 import dev.fencing.sql.SqlSource;
@@ -33,12 +34,6 @@ public final class InitScripts {
 
     /** For Spring, a string that is never closed reaches to the end of the script. */
     private static final String SKIPPED = Separators.SKIPPED + "|['\"].*";
-
-    /** The end of a line comment is no separator. */
-    private static final String LINE_ENDS = "(\\r?\\n)|--[^\\n]*+\\n|";
-
-    /** The separator with which Spring sends a script as one statement. */
-    private static final String WHOLE_SCRIPT = "^^^ END OF SCRIPT ^^^";
 
     private final List<Path> named = new ArrayList<>();
 
@@ -105,10 +100,10 @@ public final class InitScripts {
                 each -> new SqlSource(file.path(), each, dialects.of(file.path(), each, ScriptRunner.SPRING));
         List<SqlSource> sources = new ArrayList<>();
         for (String separator : separators(file.file())) {
-            SqlText split = Separators.withSemicolons(text, tokens(text, separator, SKIPPED));
-            Dialect dialect = FormerSplits.addTo(
+            SqlText split = Separators.withSemicolons(text, Separators.springTokens(text, separator, SKIPPED));
+            Dialect dialect = EarlierSplits.addTo(
                     read.apply(split).dialect(),
-                    () -> formerTexts(
+                    () -> EarlierScripts.ofSpring(
                                     ledger.project().filter(file.file(), SqlText.of(discovered.text())),
                                     separator,
                                     split)
@@ -125,33 +120,6 @@ public final class InitScripts {
                         .orElse(";"))
                 .distinct()
                 .toList();
-    }
-
-    /** Spring splits a script at its line ends if it finds no separator. */
-    private static String tokens(SqlText text, String separator, String skipped) {
-        String tokens = atSeparator(separator, skipped);
-        boolean isFound = Pattern.compile(tokens).matcher(text.text()).results().anyMatch(each -> each.start(1) >= 0);
-        return isFound || separator.equals(WHOLE_SCRIPT) ? tokens : "(?s)" + LINE_ENDS + skipped;
-    }
-
-    private static String atSeparator(String separator, String skipped) {
-        return "(?s)(" + Pattern.quote(separator) + ")|" + skipped;
-    }
-
-    /**
-     * Returns the texts that earlier releases read instead of today's, because their baselines hash those. The first
-     * releases ignored the separator, later ones replaced it, and 0.13.0 also split at line ends. All ignored the
-     * script's encoding.
-     */
-    private static Stream<SqlText> formerTexts(SqlText text, String separator, SqlText today) {
-        String skipped = Separators.FORMERLY_SKIPPED;
-        Stream<SqlText> split = Stream.of(atSeparator(separator, skipped), tokens(text, separator, skipped))
-                .distinct()
-                .map(tokens -> text.replace(
-                        Pattern.compile(tokens),
-                        token -> Optional.ofNullable(token.group(1))
-                                .map(mark -> mark.equals(separator) ? ";" : ";" + mark)));
-        return Stream.concat(Stream.of(text), split).filter(each -> !each.text().equals(today.text()));
     }
 
     private static List<Path> usual(String kind, Settings settings, InputLedger ledger) {

@@ -1,5 +1,7 @@
 package dev.fencing.input.format;
 
+import java.util.ArrayList;
+import java.util.List;
 import dev.fencing.sql.SqlText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,11 +13,24 @@ public final class Separators {
     public static final String SKIPPED =
             "\\\\.|'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|--[^\\r\\n]*+|/\\*.*?(?:\\*/|\\z)";
 
-    /** What releases up to 0.13.0 skipped. Baselines depend on it: do not change it. */
-    public static final String FORMERLY_SKIPPED =
-            "'(?:[^'\\\\]++|\\\\.)*+'?|\"[^\"]*+\"?|--[^\\r\\n]*+|/\\*.*?(?:\\*/|\\z)";
+    /** The end of a line comment is no separator. */
+    private static final String LINE_ENDS = "(\\r?\\n)|--[^\\n]*+\\n|";
+
+    /** The separator with which Spring sends a script as one statement. */
+    private static final String WHOLE_SCRIPT = "^^^ END OF SCRIPT ^^^";
 
     private Separators() {}
+
+    /** Returns the tokens of a script for {@link #withSemicolons}. Spring splits at line ends if it finds no separator. */
+    public static String springTokens(SqlText text, String separator, String skipped) {
+        String tokens = tokens(separator, skipped);
+        boolean isFound = Pattern.compile(tokens).matcher(text.text()).results().anyMatch(each -> each.start(1) >= 0);
+        return isFound || separator.equals(WHOLE_SCRIPT) ? tokens : "(?s)" + LINE_ENDS + skipped;
+    }
+
+    public static String tokens(String separator, String skipped) {
+        return "(?s)(" + Pattern.quote(separator) + ")|" + skipped;
+    }
 
     /**
      * Returns a text with a semicolon for each separator.
@@ -39,5 +54,23 @@ public final class Separators {
             }
         }
         return from == 0 ? text : result.append(text.slice(from, text.length())).build();
+    }
+
+    /** Returns the parts between the matches of {@code end}, or the whole text if that is empty. */
+    public static List<SqlText> split(SqlText text, String end, String skipped) {
+        if (end.isEmpty()) {
+            return text.text().isBlank() ? List.of() : List.of(text);
+        }
+        Matcher token = Pattern.compile("(?ims)(" + end + ")|" + skipped).matcher(text.text());
+        List<SqlText> parts = new ArrayList<>();
+        int from = 0;
+        while (token.find()) {
+            if (token.start(1) >= 0) {
+                parts.add(text.slice(from, token.start()));
+                from = token.end();
+            }
+        }
+        parts.add(text.slice(from, text.length()));
+        return parts.stream().filter(part -> !part.text().isBlank()).toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.input.liquibase;
 
+import dev.fencing.input.earlier.EarlierScripts;
 import dev.fencing.input.file.IncludedFiles;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Step;
@@ -8,7 +9,7 @@ import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.result.FormerSplits;
+import dev.fencing.rule.earlier.EarlierSplits;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.ScriptRunner;
 import dev.fencing.sql.SqlSource;
@@ -241,9 +242,9 @@ final class ChangeSetReader {
         String delimiter = change.value("endDelimiter").orElse(";");
         List<SqlText> parts = Delimiters.split(text, delimiter, !change.isFalse("splitStatements"));
         Dialect chosen = dialect(set, change, file, text);
-        Dialect dialect = FormerSplits.addTo(
+        Dialect dialect = EarlierSplits.addTo(
                 chosen,
-                () -> Delimiters.formerParts(text, delimiter, parts, chosen)
+                () -> EarlierScripts.ofLiquibase(text, Delimiters.end(delimiter), parts, chosen)
                         .map(part -> new SqlSource(file.path(), part, chosen)));
         SqlText header = LineComments.before(text.text(), 0, "--").within(text);
         List<SqlSource> sources = new ArrayList<>();

@@ -36,29 +36,11 @@ final class Delimiters {
     /** @param splits whether Liquibase splits the text at all */
     static List<SqlText> split(SqlText text, String delimiter, boolean splits) {
         String end = end(delimiter);
-        return split(end.isEmpty() && splits ? Separators.withSemicolons(text, USUAL) : text, end, SKIPPED);
-    }
-
-    /** Returns the parts that earlier releases read instead of today's, because their baselines hash those. */
-    static Stream<SqlText> formerParts(SqlText text, String delimiter, List<SqlText> today, Dialect dialect) {
-        String end = end(delimiter);
-        List<List<SqlText>> splits = new ArrayList<>();
-        splits.add(split(text, end, Separators.FORMERLY_SKIPPED));
-        if (!end.isEmpty() && (dialect.hashBeginsComment() || dialect.id().equals("auto"))) {
-            // Release 0.13.0 also skipped a # comment, up to any delimiter in it.
-            splits.add(split(text, end, "#(?![>{])(?:(?!" + end + ")[^\\r\\n])*+|" + Separators.FORMERLY_SKIPPED));
-        }
-        return splits.stream()
-                .filter(parts -> !texts(parts).equals(texts(today)))
-                .flatMap(List::stream);
-    }
-
-    private static List<String> texts(List<SqlText> parts) {
-        return parts.stream().map(SqlText::text).toList();
+        return Separators.split(end.isEmpty() && splits ? Separators.withSemicolons(text, USUAL) : text, end, SKIPPED);
     }
 
     /** Returns the pattern of a delimiter; empty for the semicolon. */
-    private static String end(String delimiter) {
+    static String end(String delimiter) {
         String mark = LINE_ANCHORS
                 .matcher(delimiter.strip())
                 .replaceAll("")
@@ -70,22 +52,5 @@ final class Delimiters {
         return mark.equals("/")
                 ? "^[ \\t]*+/(?=[ \\t]*+$)"
                 : mark.matches("\\w+") ? "\\b" + mark + "\\b" : Pattern.quote(mark);
-    }
-
-    private static List<SqlText> split(SqlText text, String end, String skipped) {
-        if (end.isEmpty()) {
-            return text.text().isBlank() ? List.of() : List.of(text);
-        }
-        Matcher token = Pattern.compile("(?ims)(" + end + ")|" + skipped).matcher(text.text());
-        List<SqlText> parts = new ArrayList<>();
-        int from = 0;
-        while (token.find()) {
-            if (token.start(1) >= 0) {
-                parts.add(text.slice(from, token.start()));
-                from = token.end();
-            }
-        }
-        parts.add(text.slice(from, text.length()));
-        return parts.stream().filter(part -> !part.text().isBlank()).toList();
     }
 }

@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.cfg.Taint;
-import dev.fencing.code.checks.former.FormerClaimReports;
+import dev.fencing.code.checks.earlier.EarlierClaimReports;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.LockedValues;
@@ -150,7 +150,7 @@ final class ClaimResultCheck {
 
     private void reportQuery(Span query, String message, String fix) {
         Problem problem = new Problem(Rule.UnfencedClaim, query, message, fix);
-        body.problems().add(problem.replacing(FormerClaimReports.ofEpochQuery(body, query)));
+        body.problems().add(problem.replacing(EarlierClaimReports.ofEpochQuery(body, query)));
     }
 
     private void checkReadBack(List<ClaimSteps.Claim> before, ClaimSteps.Read read) {

@@ -1,6 +1,6 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.code.checks.former.FormerClaimReports;
+import dev.fencing.code.checks.earlier.EarlierClaimReports;
 import dev.fencing.code.library.KotlinHint;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.locks.Locks;
@@ -67,7 +67,7 @@ record DroppedAnswers(
                                         call.span(),
                                         "The count of this update is not tested, so the work after it also runs if the holder or another reaper was faster.",
                                         "Do that work only if the count is 1.")
-                                .replacing(FormerClaimReports.ofReaperCall(body, call, declared, summaries)));
+                                .replacing(EarlierClaimReports.ofReaperCall(body, call, declared, summaries)));
             }
         }
     }

@@ -2,7 +2,7 @@ package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.former.FormerClaimReports;
+import dev.fencing.code.checks.earlier.EarlierClaimReports;
 import dev.fencing.code.execution.SharedTickets;
 import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.EpochTypes;
@@ -101,7 +101,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
         List<Allowance> allowances = body.place().allowances();
         if (tables.isEmpty()
                 || !tables.stream().allMatch(table -> allowances.stream().anyMatch(each -> each.covers(table)))) {
-            body.problems().add(problem.replacing(FormerClaimReports.ofRepeatedTicket(body, use, tables)));
+            body.problems().add(problem.replacing(EarlierClaimReports.ofRepeatedTicket(body, use, tables)));
             return;
         }
         for (TableName table : tables) {

@@ -5,7 +5,7 @@ import dev.fencing.budget.Budget;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.former.FormerClaimReports;
+import dev.fencing.code.checks.earlier.EarlierClaimReports;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
@@ -104,9 +104,9 @@ public final class WorkerCallCheck {
                                 call.isWatchdog()
                                         ? "Give the task a statement of its own, which repeats the test for expiry in its condition."
                                         : "Give the worker a statement of its own that compares the claim's epoch, and test its count."));
-                Optional<EarlierReports> former = FormerClaimReports.ofWriterCall(
+                Optional<EarlierReports> earlier = EarlierClaimReports.ofWriterCall(
                         graph.module(), call.link().callee(), call.table(), each -> uses(each, CHANGES_HELD_ROWS));
-                findings.add(findings.allowances(member), problem.in(file).replacing(former));
+                findings.add(findings.allowances(member), problem.in(file).replacing(earlier));
             }
         }
     }

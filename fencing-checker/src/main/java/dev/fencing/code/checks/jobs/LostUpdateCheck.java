@@ -7,7 +7,7 @@ import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.checks.former.FormerPlaces;
+import dev.fencing.code.checks.earlier.EarlierPlaces;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
@@ -104,15 +104,14 @@ final class LostUpdateCheck {
     }
 
     /**
-     * Which change comes first depends on what a release knows of {@code @DynamicUpdate}. So the baseline's entry for
-     * any other one accepts the finding too.
+     * A stored baseline may have the entry of any other change, which then accepts the finding too.
      */
     private Stream<CallPaths.Write> otherChanges(Member member, List<Site> sites, Site reported, FencedTable table) {
         return sites.stream()
                 .filter(each -> !each.at().span().equals(reported.at().span()))
                 .filter(each -> orm.changed(member, each).getOrDefault(table, List.of()).stream()
                         .anyMatch(FencedEntities::updatesDynamically))
-                .map(each -> new FormerPlaces(graph.module())
+                .map(each -> new EarlierPlaces(graph.module())
                         .ofCode(
                                 Rule.UnlockedRead,
                                 member,

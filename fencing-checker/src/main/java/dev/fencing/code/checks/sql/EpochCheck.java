@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.sql;
 
 import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.former.FormerReports;
+import dev.fencing.code.checks.earlier.EarlierMakers;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -56,7 +56,7 @@ public final class EpochCheck {
                         makesObjectOfOtherModule(body, passed)
                                 ? finding.through(
                                         Optional.of(new Indirection.UnseenUse()))
-                                : new FormerReports(body.module()).addTo(finding, other, body));
+                                : new EarlierMakers(body.module()).addTo(finding, other, body));
             } else if (passed.source() instanceof Provenance.Unknown
                     && (reportsUnknown(body)
                             || body.requiredEpochs().stream()

@@ -4,8 +4,8 @@ import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.entities.JobFence;
 import dev.fencing.code.checks.entities.SaveCheck;
 import dev.fencing.code.checks.file.BoundTickets;
-import dev.fencing.code.checks.former.FormerReports;
-import dev.fencing.code.checks.former.FormerWrappers;
+import dev.fencing.code.checks.earlier.EarlierMakers;
+import dev.fencing.code.checks.earlier.EarlierWrappers;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.program.UntracedEpoch;
 import dev.fencing.code.library.Library;
@@ -149,7 +149,7 @@ public record SqlCheck(
             }
             Finding placed = STATEMENT_RULES.contains(finding.rule()) ? atDeclaration : finding;
             if (ofBinding) {
-                placed = new FormerReports(module)
+                placed = new EarlierMakers(module)
                         .addTo(
                                 finding.at(
                                         others.get(0).at().start(),
@@ -175,7 +175,7 @@ public record SqlCheck(
             if (use.generated().isPresent() && placed.identity().statement().isPresent()) {
                 placed = placed.about(placed.identity().statement().get().withoutText());
             } else if (use.is(SqlUse.Trait.OF_HELPER) && placed.identity().statement().isPresent()) {
-                placed = new FormerWrappers(module).addTo(placed, body, use);
+                placed = new EarlierWrappers(module).addTo(placed, body, use);
             }
             if (!placed.edits().isEmpty() && use.hasSeveralValues()) {
                 // An edit for one value of the string may miss or break the others.

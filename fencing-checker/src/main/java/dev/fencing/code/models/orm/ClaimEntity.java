@@ -89,7 +89,7 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
         return withLiterals(query, true);
     }
 
-    /** Replaces only the constants that are written with their enum, as releases up to 0.9.0 did. */
+    /** Replaces only the constants that are written with their enum, as the hashes in baselines assume. */
     SqlText withQualifiedLiterals(SqlText query) {
         return withLiterals(query, false);
     }

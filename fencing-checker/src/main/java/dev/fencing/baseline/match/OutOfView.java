@@ -1,5 +1,11 @@
-package dev.fencing.baseline;
+package dev.fencing.baseline.match;
 
+import dev.fencing.baseline.earlier.OlderForms;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.EntityEntries;
+import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.match.Pairing;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
@@ -75,7 +81,7 @@ final class OutOfView {
 
     private Stream<BaselineEntry> ofEntity(Occurrence found) {
         String writer = found.inPlace().entry().owner().writer();
-        return EntityEntries.possibleFingerprints(found)
+        return Stream.concat(EntityEntries.possibleFingerprints(found), OlderForms.coarseFingerprint(found).stream()).distinct()
                 .flatMap(fingerprint -> pairing.entries(BaselineEntry.Identity.ofJobs(fingerprint)))
                 .filter(each -> view.isOneModule()
                         // javac may not see where a saved object is made, or that a method was extracted.

@@ -1,5 +1,6 @@
-package dev.fencing.code.checks.former;
+package dev.fencing.code.checks.earlier;
 
+import dev.fencing.code.checks.earlier.EarlierPlaces;
 import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
@@ -24,15 +25,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Lists what earlier releases reported in the place of a finding about a claim table. */
-public final class FormerClaimReports {
-    private FormerClaimReports() {}
+public final class EarlierClaimReports {
+    private EarlierClaimReports() {}
 
     /**
      * For a query in a claim method. 0.9.0 could not follow the epoch that JdbcClient reads, and rejected it where it
      * is used. Up to 0.14.0, typed JPQL was reported where the query is created, and not where it runs.
      */
     public static Stream<CallPaths.Write> ofEpochQuery(MethodState body, Span query) {
-        FormerPlaces places = new FormerPlaces(body.module());
+        EarlierPlaces places = new EarlierPlaces(body.module());
         BodySyntax syntax = body.syntax();
         Member member = body.types().member();
         Stream<CallPaths.Write> uses = syntax.calls().stream()
@@ -49,7 +50,7 @@ public final class FormerClaimReports {
 
     /** For a ticket that may repeat. 0.9.0 reported the statement itself if it did not know its statuses. */
     public static Stream<CallPaths.Write> ofRepeatedTicket(MethodState body, SqlUse claim, List<TableName> tables) {
-        FormerPlaces places = new FormerPlaces(body.module());
+        EarlierPlaces places = new EarlierPlaces(body.module());
         return tables.stream()
                 .map(table -> places.ofStatement(
                         Rule.UnfencedClaim, body.place().member().orElseThrow(), claim, table.toString()));
@@ -62,7 +63,7 @@ public final class FormerClaimReports {
     public static Stream<CallPaths.Write> ofReaperCall(
             MethodState body, Expression call, DeclaredSql declared, MethodSummaries summaries) {
         ProgramIndex module = body.module();
-        FormerPlaces places = new FormerPlaces(module);
+        EarlierPlaces places = new EarlierPlaces(module);
         Member reaper = body.place().member().orElseThrow();
         Stream<Member> helpers = call instanceof Expression.Call direct
                 ? CallGraph.of(module).body(reaper).targets(direct).stream().flatMap(places::withCallees)
@@ -87,7 +88,7 @@ public final class FormerClaimReports {
      */
     public static Optional<EarlierReports> ofWriterCall(
             ProgramIndex module, Member writer, TableName table, Function<Member, Stream<SqlUse>> changes) {
-        FormerPlaces places = new FormerPlaces(module);
+        EarlierPlaces places = new EarlierPlaces(module);
         Function<Member, Stream<CallPaths.Write>> reportsIn = member -> changes.apply(member)
                 .map(use -> places.ofStatement(Rule.UnfencedAcknowledgement, member, use, table.toString()));
         List<CallPaths.Write> reports = Budget.separately(

@@ -1,5 +1,14 @@
-package dev.fencing.baseline;
+package dev.fencing.baseline.earlier;
 
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.Fingerprints;
+import dev.fencing.baseline.Fingerprint;
+import dev.fencing.baseline.earlier.EarlierFindings;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.PathIdentity;
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.JavaTokens;
+import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
@@ -29,7 +38,7 @@ import java.util.stream.Stream;
  * to 0.3.0 recorded the statement at which they showed a finding, and each showed it at another place on the path. Such
  * an entry therefore suppresses every path through its statement.
  */
-final class LegacyMatcher {
+public final class LegacyMatcher {
 
     private static final int V1 = 1;
     private static final int V2 = 2;
@@ -66,7 +75,7 @@ final class LegacyMatcher {
     /** The entry that each place or identity has used up, because many paths ask about the same one. */
     private final Map<Request, Optional<BaselineEntry>> taken = new HashMap<>();
 
-    LegacyMatcher(
+    public LegacyMatcher(
             Baseline baseline,
             UnaryOperator<String> names,
             Function<CallPaths.Place, Fingerprints> files,
@@ -93,7 +102,7 @@ final class LegacyMatcher {
      * Looks for the entries of some findings. Equal statements compete for one entry, so the places at which a finding
      * was most likely recorded are served first: its own, then the ends of its paths, then the others.
      */
-    void match(List<Fingerprint> findings) {
+    public void match(List<Fingerprint> findings) {
         if (byKey.isEmpty()) {
             return;
         }
@@ -110,17 +119,17 @@ final class LegacyMatcher {
         identities.forEach(this::entries);
     }
 
-    boolean accepts(Occurrence occurrence) {
+    public boolean accepts(Occurrence occurrence) {
         return !byKey.isEmpty() && !entries(occurrence).isEmpty();
     }
 
     /** Whether an accepted occurrence can get an entry in today's form in place of its old ones. */
-    boolean isConvertible(Occurrence occurrence) {
+    public boolean isConvertible(Occurrence occurrence) {
         return Collections.disjoint(entries(occurrence), kept);
     }
 
     /** Keeps the unchecked entries that may also accept something that is out of view. */
-    void keepUnless(Predicate<BaselineEntry> checked) {
+    public void keepUnless(Predicate<BaselineEntry> checked) {
         Set<BaselineEntry> exact = new HashSet<>();
         accepted.forEach((finding, entries) -> {
             if (!view.mayLackJobs() || finding.identity().code().flatMap(CodeSummary::jobs).isEmpty()) {
@@ -133,7 +142,7 @@ final class LegacyMatcher {
                 .forEach(kept::add);
     }
 
-    boolean isKept(BaselineEntry entry) {
+    public boolean isKept(BaselineEntry entry) {
         return kept.contains(entry);
     }
 
@@ -146,7 +155,7 @@ final class LegacyMatcher {
     }
 
     /** Keeps the entries for the place at which a statement is set up, and returns whether there are any. */
-    boolean isListed(CallPaths.Write setUp) {
+    public boolean isListed(CallPaths.Write setUp) {
         if (byKey.isEmpty()) {
             return false;
         }
@@ -193,7 +202,7 @@ final class LegacyMatcher {
             return Optional.empty();
         }
         Fingerprints file = ownFiles.computeIfAbsent(path, key -> new Fingerprints(path, fingerprint.text()));
-        for (Finding former : FormerFindings.of(fingerprint.finding())) {
+        for (Finding former : EarlierFindings.of(fingerprint.finding())) {
             Optional<BaselineEntry> entry = take(file.of(former));
             if (entry.isPresent()) {
                 return entry;
@@ -233,7 +242,7 @@ final class LegacyMatcher {
     }
 
     /** Returns how many of an entry's findings have not been matched. */
-    int unused(BaselineEntry entry) {
+    public int unused(BaselineEntry entry) {
         return unused.getOrDefault(entry.key(), 0);
     }
 
@@ -373,7 +382,7 @@ final class LegacyMatcher {
         return take(path, finding.finding().rule(), finding.current(), V2)
                 .or(() -> !legacyPaths.contains(path)
                         ? Optional.empty()
-                        : finding.legacyCandidates().entrySet().stream()
+                        : LegacyFingerprints.candidates(finding.finding(), finding.text()).entrySet().stream()
                                 .flatMap(each -> take(path, each.getValue(), each.getKey(), V1).stream())
                                 .findFirst());
     }

@@ -1,4 +1,4 @@
-package dev.fencing.rule.result;
+package dev.fencing.rule.parse;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
@@ -6,7 +6,7 @@ import dev.fencing.sql.Tokens;
 /** The range of SQL that a finding is about. Unlike {@link Tokens}, it keeps no tokens in memory. */
 public record Extent(SqlText text, int from, int to) {
 
-    static Extent of(Tokens tokens) {
+    public static Extent of(Tokens tokens) {
         return new Extent(tokens.text(), tokens.start(), tokens.end());
     }
 }

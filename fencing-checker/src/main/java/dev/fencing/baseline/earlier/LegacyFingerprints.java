@@ -1,5 +1,6 @@
-package dev.fencing.baseline;
+package dev.fencing.baseline.earlier;
 
+import dev.fencing.baseline.Fingerprint;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.StatementDigest;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Computes the fingerprints of version 1 baselines. Existing files depend on every detail: do not change it. */
-final class LegacyFingerprints {
+public final class LegacyFingerprints {
 
     private static final int LONGEST = 4_000;
 
@@ -21,8 +22,9 @@ final class LegacyFingerprints {
 
     private LegacyFingerprints() {}
 
-    static String of(Finding finding, String text) {
-        return hash(rule(finding), finding.table().orElse(""), statement(finding, text));
+    public static String of(Fingerprint current) {
+Finding finding = current.finding();
+return hash(rule(finding), finding.table().orElse(""), statement(finding, current.text()));
     }
 
     /** Returns every fingerprint, with its rule, under which version 1 may have recorded a finding. */

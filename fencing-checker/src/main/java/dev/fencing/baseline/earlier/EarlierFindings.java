@@ -1,4 +1,4 @@
-package dev.fencing.baseline;
+package dev.fencing.baseline.earlier;
 
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -11,9 +11,9 @@ import java.util.stream.Stream;
  * Tells how earlier releases may have reported a statement that they read differently. Without MySQL's escapes,
  * {@code SET name = 'Baker\'s';} has an unclosed string, so it could not be parsed and ended with the file.
  */
-final class FormerFindings {
+public final class EarlierFindings {
 
-    private FormerFindings() {}
+    private EarlierFindings() {}
 
     /**
      * Returns a finding with each hash and rule that it may have had. Today's hash comes last, because that entry may
@@ -25,11 +25,11 @@ final class FormerFindings {
             return List.of(finding);
         }
         List<Rule> rules = new ArrayList<>(List.of(finding.rule(), Rule.UnparsableSql));
-        if (!sql.formerHashes().isEmpty() || finding.rule() == Rule.UnparsableSql) {
+        if (!sql.earlierHashes().isEmpty() || finding.rule() == Rule.UnparsableSql) {
             // The entry of a lesser finding accepts no rejection: that release did not see the fault.
             Stream.of(Rule.values()).filter(Rule::rejectsStatement).forEach(rules::add);
         }
-        return Stream.concat(sql.formerHashes().stream(), Stream.of(sql.hash()))
+        return Stream.concat(sql.earlierHashes().stream(), Stream.of(sql.hash()))
                 .distinct()
                 .map(hash -> finding.about(new StatementDigest(hash, sql.complete())))
                 .flatMap(former -> rules.stream().distinct().map(former::as))

@@ -1,5 +1,6 @@
-package dev.fencing.rule.result;
+package dev.fencing.rule.earlier;
 
+import dev.fencing.rule.parse.Extent;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -13,13 +14,13 @@ import java.util.stream.Stream;
  * The texts that stored baselines may hash instead of a statement. They decoded settings in the encoding of the build,
  * and not in that of their format.
  */
-final class FormerEncodings {
+public final class EarlierEncodings {
 
     /** A character of UTF-8, as it looks in ISO 8859-1. */
     private static final Pattern UTF_8_BYTES =
             Pattern.compile("[\\xC2-\\xDF][\\x80-\\xBF]|[\\xE0-\\xF4][\\x80-\\xBF]{2,3}");
 
-    private FormerEncodings() {}
+    private EarlierEncodings() {}
 
     static Stream<SqlText> of(Extent extent) {
         SqlText whole = extent.text();

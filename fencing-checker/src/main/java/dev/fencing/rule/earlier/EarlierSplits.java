@@ -1,5 +1,7 @@
-package dev.fencing.rule.result;
+package dev.fencing.rule.earlier;
 
+import dev.fencing.rule.parse.Digests;
+import dev.fencing.rule.parse.Extent;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
@@ -16,18 +18,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Hashes the writes of a file as earlier releases split it, so that their baselines still match. */
-public final class FormerSplits {
+public final class EarlierSplits {
 
     private final Supplier<Stream<SqlSource>> sources;
     private @Nullable Map<Integer, List<String>> hashes;
 
-    private FormerSplits(Supplier<Stream<SqlSource>> sources) {
+    private EarlierSplits(Supplier<Stream<SqlSource>> sources) {
         this.sources = sources;
     }
 
     /** Adds the former parts of a text to its dialect. They are read once, and only if the text has a finding. */
     public static Dialect addTo(Dialect dialect, Supplier<Stream<SqlSource>> sources) {
-        return dialect instanceof Reading reading ? reading.withFormerHashes(new FormerSplits(sources)::at) : dialect;
+        return dialect instanceof Reading reading ? reading.withEarlierHashes(new EarlierSplits(sources)::at) : dialect;
     }
 
     private synchronized List<String> at(int start) {
@@ -40,10 +42,10 @@ public final class FormerSplits {
     }
 
     private static void read(ParsedScript script, Map<Integer, List<String>> found) {
-        Digests digests = new Digests(script, new TreeSet<>());
+        Digests digests = new Digests(script);
         Consumer<Tokens> add = extent -> found.computeIfAbsent(ParsedScript.start(extent), start -> new ArrayList<>())
                 .add(digests.of(Extent.of(extent)).hash());
-        script.sql().forEachFormerExtent(statement -> true, add);
+        EarlierExtents.forEach(script.sql(), statement -> true, add);
         script.forEachStep(step -> {
             step.writes().forEach(write -> add.accept(step.statement().extentOf(write)));
             step.changes().forEach(change -> add.accept(change.at()));

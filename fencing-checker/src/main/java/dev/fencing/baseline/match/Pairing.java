@@ -1,5 +1,12 @@
-package dev.fencing.baseline;
+package dev.fencing.baseline.match;
 
+import dev.fencing.baseline.earlier.OlderForms;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.EntityEntries;
+import dev.fencing.baseline.Migrations;
+import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.match.RenamedJobs;
 import dev.fencing.baseline.BaselineEntry.Caller;
 import dev.fencing.baseline.BaselineEntry.Identity;
 import java.util.ArrayDeque;
@@ -21,7 +28,7 @@ import java.util.stream.Stream;
  * Gives each occurrence at most one count of an entry of version 3 or later. {@link #passes} lists the order in which
  * it looks for one: first that of its own owner, and then that of an owner that is gone.
  */
-final class Pairing {
+public final class Pairing {
 
     /** An occurrence with the entry that it has used up. */
     record Pair(Occurrence occurrence, BaselineEntry entry) {
@@ -135,7 +142,7 @@ final class Pairing {
                 each -> positions.getOrDefault(each.write(), Set.of()).size() < each.count()
                         && view.hasLostWrite(each));
         List<Function<Occurrence, Optional<Occurrence>>> forms =
-                List.of(Optional::of, Occurrence::former, EntityEntries::coarse);
+                List.of(Optional::of, Occurrence::former, OlderForms::coarse);
         List<Occurrence> wanted = all.stream().filter(open).toList();
         for (Function<Occurrence, Optional<Occurrence>> form : forms) {
             List<Occurrence> inForm = Occurrence.distinct(wanted.stream().flatMap(each -> form.apply(each).stream()));

@@ -1,5 +1,6 @@
-package dev.fencing.code.checks.former;
+package dev.fencing.code.checks.earlier;
 
+import dev.fencing.code.checks.earlier.EarlierPlaces;
 import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * Keeps a build green that has accepted the making of an object with another epoch than the claim's. Releases up to
  * 0.7.0 reported that, instead of the code that presents the epoch.
  */
-public record FormerReports(ProgramIndex module) {
+public record EarlierMakers(ProgramIndex module) {
 
     /** Returns a finding about an epoch with the places at which it was reported, for the baseline. */
     public Finding addTo(Finding finding, Provenance epoch, MethodState body) {
@@ -45,7 +46,7 @@ public record FormerReports(ProgramIndex module) {
         Set<Member> candidates = new HashSet<>(places);
         body.place().member().ifPresent(candidates::add);
         List<CallPaths.Write> makers = body.place().member().stream()
-                .flatMap(new FormerPlaces(module)::withCallees)
+                .flatMap(new EarlierPlaces(module)::withCallees)
                 .filter(each -> candidates.contains(each) && !isSuppressed(each))
                 .flatMap(this::makers)
                 .toList();
@@ -72,7 +73,7 @@ public record FormerReports(ProgramIndex module) {
                 .map(MethodState.Handed::at)
                 .filter(member.method().span()::contains)
                 .distinct()
-                .map(at -> new FormerPlaces(module).ofCode(Rule.EpochNotFromClaim, member, at));
+                .map(at -> new EarlierPlaces(module).ofCode(Rule.EpochNotFromClaim, member, at));
     }
 
     /** The class of a row that a library has mapped may be unknown. */

@@ -1,5 +1,13 @@
-package dev.fencing.baseline;
+package dev.fencing.baseline.earlier;
 
+import dev.fencing.baseline.EntryHashes;
+import dev.fencing.baseline.match.Occurrences;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.earlier.EarlierFindings;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.match.Pairing;
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.EarlierReports;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.rule.CallPaths;
@@ -20,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the entries that earlier releases wrote for what now has another rule or another place. */
-final class Reclassified {
+public final class Reclassified {
 
     private static final Set<String> CLAIM_RULES = Set.of(Rule.UnfencedClaim.id(), Rule.UnfencedAcknowledgement.id());
 
@@ -35,15 +43,15 @@ final class Reclassified {
     private final List<BaselineEntry> ofEpochs;
     private final Map<String, List<BaselineEntry>> byFingerprint;
     private final ToIntFunction<BaselineEntry> unused;
-    private final Occurrences occurrences;
+    private final RecordedNames recorded;
     private final SourceView view;
 
     /** The places at which each write has been accepted, so that a copy is not. */
     private final Map<BaselineEntry.Write, Set<Occurrence.Position>> accepted = new HashMap<>();
 
     /** @param unused tells how many of an entry's counts no other finding has taken */
-    Reclassified(Baseline baseline, ToIntFunction<BaselineEntry> unused, Occurrences occurrences, SourceView view) {
-        this.occurrences = occurrences;
+    public Reclassified(Baseline baseline, ToIntFunction<BaselineEntry> unused, RecordedNames recorded, SourceView view) {
+        this.recorded = recorded;
         this.view = view;
         this.byWrite = Stream.concat(ofRule(baseline, Rule.UnverifiableWrite), ofRule(baseline, Rule.UnfencedWrite))
                 .collect(Collectors.groupingBy(BaselineEntry::write));
@@ -59,7 +67,7 @@ final class Reclassified {
     }
 
     /** Returns the entries that accept an occurrence. Each can accept several. */
-    List<BaselineEntry> entries(Occurrence found) {
+    public List<BaselineEntry> entries(Occurrence found) {
         
         return Stream.of(
                         ofStatement(found),
@@ -88,11 +96,10 @@ final class Reclassified {
         BaselineEntry today = found.entry();
         Finding finding = found.finding().finding();
         Set<String> rules = new HashSet<>(Set.of(Rule.UnparsableSql.id()));
-        FormerFindings.of(finding).forEach(each -> rules.add(each.rule().id()));
+        EarlierFindings.of(finding).forEach(each -> rules.add(each.rule().id()));
         List<String> fingerprints = new ArrayList<>(List.of(today.fingerprint()));
         // A further entry, as for a partner of the statement, has a fingerprint of its own.
-        List<String> former = occurrences
-                .formerFingerprints(finding.table().orElse(""), finding)
+        List<String> former = recorded.fingerprints(finding.table().orElse(""), finding)
                 .toList();
         if (former.contains(today.fingerprint())) {
             fingerprints.addAll(former);
@@ -164,7 +171,7 @@ final class Reclassified {
         CallPaths.Place place = report.write();
         List<BaselineEntry> entries = place.at().identity().code().stream()
                 .flatMap(code ->
-                        byFingerprint.getOrDefault(Occurrences.hash(report.table(), code.hash()), List.of()).stream())
+                        byFingerprint.getOrDefault(EntryHashes.of(report.table(), code.hash()), List.of()).stream())
                 .filter(each -> isAlike(each.rule(), place.at().rule().id())
                         && (place.member().isEmpty() || isIn(each, place.member())))
                 // A write may still be reported for one caller, and have its result ignored by another.
@@ -232,7 +239,7 @@ final class Reclassified {
         }
         return maker.at()
                         .identity().code()
-                        .filter(code -> entry.fingerprint().equals(Occurrences.hash("", code.hash())))
+                        .filter(code -> entry.fingerprint().equals(EntryHashes.of("", code.hash())))
                         .isPresent()
                 && (isIn(entry, maker.member())
                         || (view.hasLostWrite(entry) && view.mayPassWrite(entry, maker.member())));

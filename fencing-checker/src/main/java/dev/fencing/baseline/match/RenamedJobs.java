@@ -1,5 +1,12 @@
-package dev.fencing.baseline;
+package dev.fencing.baseline.match;
 
+import dev.fencing.baseline.earlier.OlderForms;
+import dev.fencing.baseline.EntryHashes;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.EntityEntries;
+import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.match.Occurrences;
 import dev.fencing.baseline.BaselineEntry.Caller;
 import dev.fencing.rule.CallPaths;
 import java.util.HashMap;
@@ -32,7 +39,7 @@ final class RenamedJobs {
                     .map(each -> each.former().orElse(each))
                     .filter(each -> each.entry().owner().isJob());
             Stream<Occurrence> coarse =
-                    all.stream().map(each -> EntityEntries.coarse(each).orElse(each));
+                    all.stream().map(each -> OlderForms.coarse(each).orElse(each));
             List<Map<String, Long>> writes = Stream.of(all.stream(), former, coarse)
                     .map(form -> count(Occurrence.distinct(form).stream().map(Occurrence::entry)))
                     .toList();
@@ -61,7 +68,7 @@ final class RenamedJobs {
         boolean mayBe(CallPaths.Job other) {
             String[] own = first.owner().method().split("\\.", 2);
             String[] names = other.name().replaceFirst("[(/].*", "").split("\\.", 2);
-            return first.owner().evidence().equals(Occurrences.shortened(other.evidence()))
+            return first.owner().evidence().equals(EntryHashes.shortened(other.evidence()))
                     && (own[0].equals(names[0])
                             || (own.length == names.length && (own.length == 1 || own[1].equals(names[1]))));
         }

@@ -1,4 +1,4 @@
-package dev.fencing.code.checks.former;
+package dev.fencing.code.checks.earlier;
 
 import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Worklist;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /**
  * Describes what an earlier release reported in the place of a finding, so that its baselines still accept the write.
  */
-public record FormerPlaces(ProgramIndex module) {
+public record EarlierPlaces(ProgramIndex module) {
 
     /** Returns a report about the code at a range, which names no table. */
     CallPaths.Write ofCode(Rule rule, Member member, Span at) {

@@ -1,6 +1,20 @@
-package dev.fencing.baseline;
+package dev.fencing.baseline.match;
 
-import dev.fencing.baseline.Pairing.Pair;
+import dev.fencing.baseline.earlier.OlderForms;
+import dev.fencing.baseline.earlier.RecordedNames;
+import dev.fencing.baseline.match.Occurrences;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.Fingerprint;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.PathIdentity;
+import dev.fencing.baseline.match.Pairing;
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.EntityEntries;
+import dev.fencing.baseline.match.OutOfView;
+import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.earlier.Reclassified;
+import dev.fencing.baseline.earlier.LegacyMatcher;
+import dev.fencing.baseline.match.Pairing.Pair;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
@@ -77,10 +91,11 @@ public final class BaselineMatcher {
         List<BaselineEntry> current = baseline.filter(each -> !each.isLegacy()).entries();
         this.baseline = baseline;
         this.view = view;
-        this.occurrences = new Occurrences(names, baseline, view);
+        RecordedNames recorded = new RecordedNames(baseline, view);
+        this.occurrences = new Occurrences(names, recorded);
         this.pairing = new Pairing(current, view);
         this.legacy = new LegacyMatcher(baseline.filter(BaselineEntry::isLegacy), names, occurrences::file, view);
-        this.reclassified = new Reclassified(baseline, this::unused, occurrences, view);
+        this.reclassified = new Reclassified(baseline, this::unused, recorded, view);
         this.outOfView = new OutOfView(current, pairing, view);
     }
 
@@ -130,9 +145,7 @@ public final class BaselineMatcher {
     }
 
     private void inherit(Occurrence occurrence) {
-        occurrence
-                .olderForms()
-                .forEach(former -> pairing.entry(former).ifPresent(entry -> {
+        OlderForms.of(occurrence).forEach(former -> pairing.entry(former).ifPresent(entry -> {
                     formers.add(former.id());
                     inherited.merge(
                             occurrence.id(),
@@ -151,9 +164,7 @@ public final class BaselineMatcher {
 
     private Optional<BaselineEntry> entry(Occurrence occurrence) {
         return pairing.entry(occurrence)
-                .or(() -> occurrence
-                        .olderForms()
-                        .flatMap(each -> pairing.entry(each).stream())
+                .or(() -> OlderForms.of(occurrence).flatMap(each -> pairing.entry(each).stream())
                         .findFirst())
                 .or(() -> Optional.ofNullable(ofReclassified.get(occurrence.id())));
     }
@@ -215,7 +226,7 @@ public final class BaselineMatcher {
     /** Whether a remaining finding has the statement of an unused entry, whose owner may have been renamed. */
     public boolean mayHaveMoved(Finding finding) {
         return open(finding).stream()
-                .flatMap(each -> Stream.concat(Stream.of(each), each.olderForms()))
+                .flatMap(each -> Stream.concat(Stream.of(each), OlderForms.of(each)))
                 .flatMap(each -> pairing.entries(each.entry().identity()))
                 .anyMatch(each -> pairing.unused(each) > 0);
     }
@@ -263,7 +274,7 @@ public final class BaselineMatcher {
                 .toList());
     }
 
-    /** Returns the entries in the form of an older release, each with its version. */
+    /** Returns the entries in an older form, each with its version. */
     public Baseline old() {
         return new Baseline(Stream.concat(
                                 formerPairs().map(each -> each.entry().withCount(1)),
@@ -329,7 +340,7 @@ public final class BaselineMatcher {
                 .toList());
     }
 
-    /** Returns the test whether converting an entry of an older release would change what it accepts. */
+    /** Returns the test whether converting an entry in an older form would change what it accepts. */
     private Predicate<Pair> keepsForm(Predicate<BaselineEntry> checked, boolean isPruning) {
         Function<Occurrence, JobAndTable> jobAndTable =
                 each -> new JobAndTable(each.entry().caller(), each.entry().table());

@@ -1,5 +1,6 @@
-package dev.fencing.code.checks.former;
+package dev.fencing.code.checks.earlier;
 
+import dev.fencing.code.checks.earlier.EarlierPlaces;
 import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  * Keeps a build green that has accepted a write whose MyBatis-Plus wrapper passes through a helper. Releases up to
  * 0.9.0 saw only a part of such a statement, or none of it, and reported it as unfenced.
  */
-public record FormerWrappers(ProgramIndex module) {
+public record EarlierWrappers(ProgramIndex module) {
 
     /** The rules about a caller of a write, which apply only once its statement is understood. */
     private static final Set<Rule> OF_CALLERS =
@@ -52,7 +53,7 @@ public record FormerWrappers(ProgramIndex module) {
     /** Returns a finding about a caller with the writes that were reported in its place. */
     public Finding addTo(Finding finding, Member member, MethodSummaries summaries) {
         if (!OF_CALLERS.contains(finding.rule())
-                || FormerPlaces.hasMoved(finding)
+                || EarlierPlaces.hasMoved(finding)
                 || !usesWrappers()) {
             return finding;
         }
@@ -83,7 +84,7 @@ public record FormerWrappers(ProgramIndex module) {
         Stream<Member> callees = body.syntax().calls().stream()
                 .filter(call -> isThere.test(call.span()))
                 .flatMap(call -> body.targets(call).stream())
-                .flatMap(new FormerPlaces(module)::withCallees)
+                .flatMap(new EarlierPlaces(module)::withCallees)
                 .distinct();
         return Stream.concat(
                         writes(member, isThere, summaries),
@@ -122,7 +123,7 @@ public record FormerWrappers(ProgramIndex module) {
                             : EvaluatedBody.of(module, member.in(), member.method())
                                     .body()
                                     .place();
-                    return new FormerPlaces(module)
+                    return new EarlierPlaces(module)
                             .of(
                                     Rule.UnfencedAcknowledgement,
                                     member,
@@ -139,7 +140,7 @@ public record FormerWrappers(ProgramIndex module) {
                 .flatMap(any -> Budget.separately(
                         () -> EvaluatedBody.withoutWrapperHelpers(module, place).body().uses().stream()
                                 .filter(use -> use.at().equals(call) && use.is(SqlUse.Trait.BUILT))
-                                .flatMap(new FormerPlaces(module)::digests)
+                                .flatMap(new EarlierPlaces(module)::digests)
                                 .distinct()
                                 .toList()))
                 .flatMap(all -> all.stream().reduce(StatementDigest::and));

@@ -1,5 +1,17 @@
-package dev.fencing.baseline;
+package dev.fencing.baseline.match;
 
+import dev.fencing.baseline.earlier.RecordedNames;
+import dev.fencing.baseline.EntryHashes;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.Fingerprints;
+import dev.fencing.baseline.Fingerprint;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.PathIdentity;
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.EntityEntries;
+import dev.fencing.baseline.Migrations;
+import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.earlier.EarlierFindings;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.baseline.Occurrence.Position;
 import dev.fencing.rule.CallPaths;
@@ -26,30 +38,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Divides findings into {@linkplain Occurrence occurrences}, and computes their fingerprints. */
-final class Occurrences {
-
-    private static final int HASH_LENGTH = 20;
+public final class Occurrences {
     private static final CallPaths.Job NO_JOB = new CallPaths.Job(Owner.NO_JOB, "", 0, false, List.of());
 
     /** A statement that a write runs, wherever its text is. */
     private record Statement(String fingerprint, String text, String source, int start) {}
 
     private final UnaryOperator<String> names;
-    private final Set<String> recorded;
-    private final Set<String> fingerprints;
-    private final SourceView view;
-    private final Map<String, String> tables = new HashMap<>();
+    private final RecordedNames recorded;
     private final Map<String, Fingerprints> files = new HashMap<>();
     private final Map<String, Migrations> migrations = new HashMap<>();
     private final IdentityHashMap<CallPaths.Write, List<Statement>> statements = new IdentityHashMap<>();
 
     /** @param names converts the paths of findings to those of the baseline */
-    Occurrences(UnaryOperator<String> names, Baseline baseline, SourceView view) {
-        this.recorded = baseline.entries().stream().map(BaselineEntry::table).collect(Collectors.toSet());
-        this.view = view;
-        this.names = names;
-        this.fingerprints =
-                baseline.entries().stream().map(BaselineEntry::fingerprint).collect(Collectors.toSet());
+    Occurrences(UnaryOperator<String> names, RecordedNames recorded) {
+this.names = names;
+this.recorded = recorded;
     }
 
     Stream<Occurrence> of(Fingerprint fingerprint) {
@@ -61,15 +65,15 @@ final class Occurrences {
 
     /**
      * A fault between statements has an occurrence for each partner, so that a new partner is reported. One more says
-     * that the partners are listed. A release that judged each statement alone wrote none, and its entry accepts all.
+     * that the partners are listed. A stored entry without that one accepts all partners.
      */
     private Stream<Occurrence> withPartners(Occurrence own) {
         BaselineEntry entry = own.entry();
         Optional<Interleaving> order = own.finding().finding().evidence().order();
         if (order.isEmpty()
                 || !entry.owner().isOfFinding()
-                || (fingerprints.contains(entry.fingerprint())
-                        && !fingerprints.contains(hash(entry.fingerprint(), "")))) {
+                || (recorded.has(entry.fingerprint())
+                        && !recorded.has(EntryHashes.of(entry.fingerprint(), "")))) {
             return Stream.of(own);
         }
         return Stream.concat(
@@ -84,7 +88,7 @@ final class Occurrences {
                 new BaselineEntry(
                         entry.path(),
                         entry.rule(),
-                        hash(entry.fingerprint(), partner),
+                        EntryHashes.of(entry.fingerprint(), partner),
                         1,
                         BaselineEntry.printable(text),
                         entry.version(),
@@ -161,7 +165,7 @@ final class Occurrences {
     }
 
     private static Owner owner(CallPaths.Job job, String writer, Statement statement) {
-        return new Owner(job.name(), shortened(job.evidence()), writer, statement.source());
+        return new Owner(job.name(), EntryHashes.shortened(job.evidence()), writer, statement.source());
     }
 
     /** A write that runs statements of a mapper file, a script or another class is identified by those. */
@@ -177,7 +181,7 @@ final class Occurrences {
         return (elsewhere.isEmpty() ? List.of(write.write()) : elsewhere)
                 .stream()
                         .map(each -> each.isCompiled()
-                                ? new Statement(hash(inBaseline(write.table()), each.member()), each.member(), "", 0)
+                                ? new Statement(EntryHashes.of(recorded.table(write.table()), each.member()), each.member(), "", 0)
                                 : statement(
                                         write.table(),
                                         each.at(),
@@ -190,9 +194,9 @@ final class Occurrences {
     /** @param otherwise the hash of version 2, which depends on no name outside Java and Kotlin */
     private Statement statement(String table, Finding at, CharSequence source, Supplier<String> otherwise) {
         Optional<CodeSummary> code = at.identity().code().filter(each -> !each.hash().isEmpty());
-        String today = hash(inBaseline(table), code.map(CodeSummary::hash).orElseGet(otherwise));
+        String today = EntryHashes.of(recorded.table(table), code.map(CodeSummary::hash).orElseGet(otherwise));
         return new Statement(
-                formerFingerprints(table, at).findFirst().orElse(today),
+                recorded.fingerprints(table, at).findFirst().orElse(today),
                 code.map(CodeSummary::sql)
                         .or(() -> at.identity().statement().map(StatementDigest::text))
                         .filter(sql -> !sql.isEmpty())
@@ -200,30 +204,6 @@ final class Occurrences {
                         .orElseGet(() -> BaselineEntry.text(source, at.start())),
                 names.apply(at.path()),
                 at.start());
-    }
-
-    /** Returns the baseline's fingerprints for the {@link FormerFindings} of a finding. */
-    Stream<String> formerFingerprints(String table, Finding at) {
-        if (fingerprints.isEmpty() || at.identity().statement().isEmpty()) {
-            return Stream.empty();
-        }
-        return FormerFindings.of(at).stream()
-                .map(former -> hash(inBaseline(table), formerHash(at, former)))
-                .filter(fingerprints::contains);
-    }
-
-    private static String formerHash(Finding at, Finding former) {
-        String sql = former.identity().statement().orElseThrow().hash();
-        CodeSummary code = at.identity().code().filter(each -> !each.hash().isEmpty()).orElse(null);
-        if (code == null) {
-            return StatementDigest.of(Stream.of(former.rule().id(), at.table().orElse(""), sql))
-                    .hash();
-        }
-        Stream<String> parts =
-                Stream.concat(Stream.of(sql), code.computed().stream()).distinct();
-        return former.identity().statement().equals(at.identity().statement())
-                ? code.hash()
-                : StatementDigest.of(parts).hash();
     }
 
     private BaselineEntry entry(String path, Finding finding, String table, Statement statement, Owner owner) {
@@ -234,45 +214,8 @@ final class Occurrences {
                 1,
                 statement.text(),
                 BaselineEntry.CURRENT,
-                inBaseline(table),
+                recorded.table(table),
                 owner);
-    }
-
-    private String inBaseline(String table) {
-        return recorded.isEmpty() || recorded.contains(table)
-                ? table
-                : tables.computeIfAbsent(table, this::withOtherPrefix);
-    }
-
-    /**
-     * Releases up to 0.7.0 did not know the table prefix of MyBatis-Plus, and recorded the name without it. javac does
-     * not know a prefix that a later module sets.
-     */
-    private String withOtherPrefix(String table) {
-        Set<String> declared = new HashSet<>();
-        Set<String> plain = new HashSet<>();
-        for (Declarations each : view.declarations()) {
-            for (TableName name : each.names()) {
-                declared.add(name.toString());
-                each.entity(name)
-                        .filter(entity -> entity.kind() == EntityName.Kind.PREFIXED
-                                && name.toString().equals(table))
-                        .ifPresent(entity -> plain.add(entity.table().lowerCase()));
-            }
-        }
-        return recorded.stream()
-                .filter(each -> !declared.contains(each))
-                .filter(each -> view.isOneModule() ? plain.stream().anyMatch(each::endsWith) : plain.contains(each))
-                .min(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
-                .orElse(table);
-    }
-
-    static String hash(String table, String code) {
-        return shortened(StatementDigest.of(Stream.of(table, code)).hash());
-    }
-
-    static String shortened(String hash) {
-        return hash.substring(0, Math.min(hash.length(), HASH_LENGTH));
     }
 
     /** Splitting a file into tokens takes time, and many paths pass through the same files. */
