@@ -274,18 +274,10 @@
                 <artifactId>maven-javadoc-plugin</artifactId>
                 <configuration>
                     <skip>${internal.javadoc.skip}</skip>
-                    <!-- The entry points of the supported API and their main types. -->
+                    <!-- This module has no Java API. Users see only its rule ids and flags. -->
                     <sourceFileIncludes>
-                        <include>dev/fencing/rule/*.java</include>
-                        <include>dev/fencing/table/*.java</include>
-                        <include>dev/fencing/schema/Schema.java</include>
-                        <include>dev/fencing/sql/Sql*.java</include>
-                        <include>dev/fencing/sql/Dialect*.java</include>
-                        <include>dev/fencing/code/JavaChecker.java</include>
+                        <include>dev/fencing/rule/Rule.java</include>
                     </sourceFileIncludes>
-                    <sourceFileExcludes>
-                        <exclude>dev/fencing/rule/InternalAccess.java</exclude>
-                    </sourceFileExcludes>
                 </configuration>
             </plugin>
         </plugins>

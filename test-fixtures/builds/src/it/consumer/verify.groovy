@@ -61,7 +61,7 @@ assert entries(artifact('gradle-plugin', '.jar'))
 def documented = [
     'annotations': 'annotations/FencedTable',
     'runtime-core': 'runtime/FencingToken',
-    'checker': 'rule/FenceChecker',
+    'checker': 'rule/Rule',
     'maven-plugin': 'cli/Main',
 ]
 documented.each { name, type ->

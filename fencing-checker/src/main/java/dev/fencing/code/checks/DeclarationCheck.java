@@ -1,5 +1,7 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.queries.DeclaredSql;
+import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
@@ -28,7 +30,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reports the annotations that look like protection, but give none. */
-record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWrites writes) {
+record DeclarationCheck(ProgramIndex module, Declarations declarations,  MethodSummaries summaries, MethodWrites writes) {
 
     void check(SourceFile file, List<MethodState> bodies, FileFindings findings) {
         for (MethodState body : bodies) {
@@ -61,8 +63,7 @@ record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWr
         for (SqlUse use : body.uses()) {
             boolean isNative = use.isRun() && use.generated().isEmpty() && use.language() == Operation.Language.SQL;
             for (Renamed each : isNative ? EntityTables.of(module).renamed() : List.<Renamed>of()) {
-                boolean writesMapped = writes.declared()
-                        .texts(use)
+                boolean writesMapped = writes.texts(use)
                         .flatMap(sql -> sql.writes().stream())
                         .flatMap(write -> Target.tableOf(write).stream())
                         .anyMatch(each.mapped()::matches);
@@ -94,7 +95,7 @@ record DeclarationCheck(ProgramIndex module, Declarations declarations, MethodWr
         // Another claim method gets its own finding, and the runtime's claims need no declaration.
         boolean delegates = reached.stream().anyMatch(each -> each.claims() && !each.equals(method))
                 || reached.stream()
-                        .flatMap(each -> writes.summaries().bodies(each).stream())
+                        .flatMap(each -> summaries.bodies(each).stream())
                         .flatMap(each -> each.calls().values().stream())
                         .anyMatch(site -> FencingRuntime.ARBITERS.contains(site.owner()));
         List<MethodWrites.Found> found = reached.stream()

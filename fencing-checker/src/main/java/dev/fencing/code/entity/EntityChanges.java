@@ -60,7 +60,7 @@ public final class EntityChanges {
         this.entities = entities;
         this.scopes = scopes;
         this.types = new EntityTypes(graph, entities);
-        this.origins = new EntityOrigins(types, false);
+        this.origins = new EntityOrigins(graph, entities, false);
         this.withGetters = withGetters;
         this.endsAtWriters = endsAtWriters;
     }

@@ -1,5 +1,6 @@
 package dev.fencing.code.entity;
 
+import dev.fencing.code.mapping.FencedEntities;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
@@ -24,6 +25,7 @@ public final class EntityOrigins {
     private record Passed(Member member, Origin origin) {}
 
     private final CallGraph graph;
+    private final FencedEntities entities;
     private final EntityTypes types;
     private final boolean withCopies;
     private final IdentityHashMap<Object, ReachingUses> variables = new IdentityHashMap<>();
@@ -31,15 +33,16 @@ public final class EntityOrigins {
     private final Fixpoint<Result, Origin> results = new Fixpoint<>(this::traceResult);
     private final Fixpoint<Passed, Boolean> loaded = new Fixpoint<>(this::isLoaded);
 
-    EntityOrigins(EntityTypes types, boolean withCopies) {
-        this.graph = types.graph();
-        this.types = types;
+    EntityOrigins(CallGraph graph, FencedEntities entities, boolean withCopies) {
+this.graph = graph;
+this.entities = entities;
+this.types = new EntityTypes(graph, entities);
         this.withCopies = withCopies;
     }
 
     /** Returns the same analysis with an origin for each object of which a save would write every column. */
     public EntityOrigins withCopies() {
-        return new EntityOrigins(types, true);
+        return new EntityOrigins(graph, entities, true);
     }
 
     boolean findsCopies() {
@@ -55,7 +58,7 @@ public final class EntityOrigins {
     public Set<Origin> of(TypedBody body, List<Expression> operands) {
         String type =
                 operands.size() == 1 ? body.type(operands.get(0)).content().name() : "";
-        if (types.entities().of(type).isEmpty()) {
+        if (entities.of(type).isEmpty()) {
             return Set.of(Change.ANY.from(Source.MANAGED));
         }
         OriginTrace trace = trace(body);
@@ -148,6 +151,6 @@ public final class EntityOrigins {
     }
 
     OriginTrace trace(TypedBody body) {
-        return new OriginTrace(this, types, body);
+        return new OriginTrace(this, graph, entities, body);
     }
 }

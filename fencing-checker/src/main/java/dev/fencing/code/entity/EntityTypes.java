@@ -21,10 +21,18 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Tells from types and signatures whether a value may hold an entity, and whether a call creates or fills one. */
-public record EntityTypes(CallGraph graph, FencedEntities entities) {
+public final class EntityTypes {
 
     private static final Pattern VALUE_TYPE = Pattern.compile(
             "[a-z]+|Boolean|Double|java\\.(?:lang\\.(?!Object|Comparable|Iterable)|math\\.|time\\.|util\\.UUID).*");
+
+    private final CallGraph graph;
+    private final FencedEntities entities;
+
+    public EntityTypes(CallGraph graph, FencedEntities entities) {
+        this.graph = graph;
+        this.entities = entities;
+    }
 
     /** Whether a call returns a new object: a constructor, a generated builder or a converter. */
     public boolean creates(TypedBody body, Expression.Call call) {

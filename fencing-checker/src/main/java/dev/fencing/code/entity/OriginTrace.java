@@ -44,11 +44,11 @@ final class OriginTrace {
     private final IdentityHashMap<Expression, Set<Change>> visited = new IdentityHashMap<>();
     private final Set<Origin> origins = new LinkedHashSet<>();
 
-    OriginTrace(EntityOrigins analysis, EntityTypes types, TypedBody body) {
+    OriginTrace(EntityOrigins analysis, CallGraph graph, FencedEntities entities, TypedBody body) {
         this.analysis = analysis;
-        this.types = types;
-        this.entities = types.entities();
-        this.module = types.graph().module();
+        this.types = new EntityTypes(graph, entities);
+        this.entities = entities;
+        this.module = graph.module();
         this.body = body;
         this.syntax = body.syntax();
     }

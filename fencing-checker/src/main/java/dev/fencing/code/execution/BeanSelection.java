@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * <p>Where the sources do not settle a step, the result has every bean that Spring may select. So an injection that is
  * not understood does no harm in a program whose beans are all on one pool.
  */
-public record BeanSelection(CallGraph graph, Beans beans) {
+public final class BeanSelection {
 
     static final int UNKNOWN_PRIORITY = -1;
 
@@ -46,6 +46,14 @@ public record BeanSelection(CallGraph graph, Beans beans) {
         public boolean isUndeclared() {
             return beans.isEmpty() && !qualifier.map(DataSources::isDefaultBean).orElse(true);
         }
+    }
+
+    private final CallGraph graph;
+    private final Beans beans;
+
+    private BeanSelection(CallGraph graph, Beans beans) {
+        this.graph = graph;
+        this.beans = beans;
     }
 
     public static BeanSelection of(CallGraph graph) {

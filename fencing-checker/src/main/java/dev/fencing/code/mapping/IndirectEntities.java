@@ -19,10 +19,23 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Determines which fenced tables the database writes, through foreign keys and triggers, when a library writes. */
-public record IndirectEntities(FencedEntities entities, IndirectWrites writes) {
+public final class IndirectEntities {
 
     /** A library finds the row by its key, and so leaves the key alone. */
     private static final Modification UPDATE = Modification.update(List.of(), false);
+
+    private final FencedEntities entities;
+    private final IndirectWrites writes;
+
+    public IndirectEntities(FencedEntities entities, IndirectWrites writes) {
+        this.entities = entities;
+        this.writes = writes;
+    }
+
+    /** Whether no foreign key or trigger leads to a fenced table. */
+    public boolean isEmpty() {
+        return writes.isEmpty();
+    }
 
     /** Returns the tables that a method such as {@code deleteById} leads to when it writes a table. */
     public Map<FencedTable, Indirection> ofCall(TableName table, String method) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.paths;
 
+import dev.fencing.code.execution.Beans;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.Bean;
 import dev.fencing.code.execution.BeanSelection;
@@ -45,16 +46,16 @@ final class BeanSources {
     /** Traces the results of methods, which need not declare beans. */
     Optional<Stream<Mention>> results(List<Member> methods) {
         List<Bean> beans = methods.stream()
-                .flatMap(each -> selection.beans().declaredBy(each).stream())
+                .flatMap(each -> Beans.of(graph).declaredBy(each).stream())
                 .toList();
         Stream<Mention> ofOthers = methods.stream()
-                .filter(each -> selection.beans().declaredBy(each).isEmpty())
+                .filter(each -> Beans.of(graph).declaredBy(each).isEmpty())
                 .flatMap(graph::results);
         return of(beans).map(each -> Stream.concat(each, ofOthers));
     }
 
     Optional<Stream<Mention>> of(List<Bean> beans) {
-        List<Bean> pools = selection.beans().pools();
+        List<Bean> pools = Beans.of(graph).pools();
         if (!selection.areOfJob(beans.stream().filter(pools::contains).toList())) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package dev.fencing.code.paths;
 
+import dev.fencing.code.execution.Beans;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -102,7 +103,7 @@ record Injections(CallGraph graph, BeanSelection selection) {
             return Optional.of(selection.select(new InjectionPoint(in, StaticType.of(type), "")));
         }
         // The name of a mapper or a service need not be that of a bean method.
-        boolean namesPool = selection.beans().isClient(type)
+        boolean namesPool = Beans.of(graph).isClient(type)
                 || (call.arguments().get(0) instanceof Expression.Text
                         && body.targets(call).isEmpty());
         return Optional.of(name(keys, in)

@@ -1,5 +1,6 @@
 package dev.fencing.code.paths;
 
+import dev.fencing.code.execution.Beans;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.BeanSelection;
 import dev.fencing.code.execution.BeanSelection.Selected;
@@ -67,7 +68,7 @@ public record UnclearInjection(Cause cause, String type, String other, Optional<
                 // A qualifier that names a conditional bean would stop the deployments that lack it.
                 .filter(each -> !each.isConditional())
                 .filter(each ->
-                        each.isAutowireCandidate() && selection.beans().hasType(each, selected.type()) == Match.ALWAYS)
+                        each.isAutowireCandidate() && Beans.of(graph).hasType(each, selected.type()) == Match.ALWAYS)
                 .flatMap(each -> each.names().stream());
         Stream<String> ofBoot = Stream.of(selected.type())
                 .filter(type -> selection.isLeftToBoot(selected.in(), type))

@@ -1,5 +1,6 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.EmptyRows;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  *
  * <p>{@link RowOfStatement} reads the equalities from the SQL, and {@link RowOfCall} puts the Java values into them.
  */
-record DeletedRowLookup(RowOfCall rows, MethodState body) implements DeletedRows {
+record DeletedRowLookup(CallGraph graph, MethodSummaries summaries, RowOfCall rows, MethodState body) implements DeletedRows {
 
     /** What an expression is if the row exists. */
     private enum Value {
@@ -76,7 +77,7 @@ record DeletedRowLookup(RowOfCall rows, MethodState body) implements DeletedRows
         }
         // With state = 'open', it would miss exactly the rows that the successor has closed.
         Optional<Set<String>> assigned =
-                rows.summaries().assignedByJobs(found.row().table());
+                summaries.assignedByJobs(found.row().table());
         if (assigned.isEmpty()
                 || !Collections.disjoint(assigned.get(), found.row().key().keySet())) {
             return Optional.empty();
@@ -157,7 +158,7 @@ record DeletedRowLookup(RowOfCall rows, MethodState body) implements DeletedRows
                     .filter(helper -> !callers.contains(helper))
                     .flatMap(helper -> result(helper, callers)
                             .map(found -> new Found(
-                                    found.row().at(caller, call, rows.graph().body(helper)), call, found.value())));
+                                    found.row().at(caller, call, graph.body(helper)), call, found.value())));
         } else if (call.name().equals("equals")
                 && call.arguments().size() == 1
                 && SourceText.compact(body.file(), caller.receiver(call).span()).equals("Boolean.TRUE")) {
@@ -176,10 +177,10 @@ record DeletedRowLookup(RowOfCall rows, MethodState body) implements DeletedRows
     private Optional<Found> result(Member helper, Set<Member> callers) {
         Set<Member> active = new HashSet<>(callers);
         active.add(helper);
-        return RowOfCall.only(rows.graph().body(helper).syntax().results(helper.method()))
-                .flatMap(result -> rows.summaries()
-                        .body(rows.graph().module().methods().callee(helper))
-                        .flatMap(callee -> new DeletedRowLookup(rows, callee).evaluate(result, active)));
+        return RowOfCall.only(graph.body(helper).syntax().results(helper.method()))
+                .flatMap(result -> summaries
+                        .body(graph.module().methods().callee(helper))
+                        .flatMap(callee -> new DeletedRowLookup(graph, summaries, rows, callee).evaluate(result, active)));
     }
 
     private static Value withRow(NoRow without) {

@@ -105,7 +105,7 @@ public final class MethodSummaries {
     }
 
     public DeletedRows deletedRowsIn(MethodState body) {
-        return new DeletedRowLookup(rowOfCall(), body);
+        return new DeletedRowLookup(CallGraph.of(module), this, rowOfCall(), body);
     }
 
     public RowOfCall rowOfCall() {

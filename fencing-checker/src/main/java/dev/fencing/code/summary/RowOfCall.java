@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * Finds the row that a call writes or looks for. It binds the calling method's variables to the {@link RowOfStatement}
  * of the statement, so that {@link DeletedRowLookup} can compare the rows of two calls.
  */
-public record RowOfCall(CallGraph graph, MethodSummaries summaries, Function<Callee, List<SqlUse>> declared) {
+public final class RowOfCall {
 
     /** The rows of a table with these values. A value that is not known is empty. */
     public record Row(TableName table, Map<String, Optional<KeyValue>> key) {
@@ -62,6 +62,18 @@ public record RowOfCall(CallGraph graph, MethodSummaries summaries, Function<Cal
 
     /** A statement, with the method whose variables are bound to it. */
     private record Bound(Member member, SqlUse use, ParsedSql sql) {}
+
+    private final CallGraph graph;
+    private final MethodSummaries summaries;
+    private final Function<Callee;
+    private final List<SqlUse>> declared;
+
+    public RowOfCall(CallGraph graph, MethodSummaries summaries, Function<Callee, List<SqlUse>> declared) {
+        this.graph = graph;
+        this.summaries = summaries;
+        this.Function<Callee = Function<Callee;
+        this.declared = declared;
+    }
 
     /** Returns the values by which one of a method's own statements selects its rows. */
     public Row selected(Member member, SqlUse use, ParsedSql sql, RowOfStatement rows) {

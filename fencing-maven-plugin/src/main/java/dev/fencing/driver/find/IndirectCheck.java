@@ -15,7 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Has the code that sets off a foreign key or a trigger reported, instead of the key or trigger itself. */
-public record IndirectCheck(IndirectWrites writes) {
+public final class IndirectCheck {
+
+    private final IndirectWrites writes;
+
+    private IndirectCheck(IndirectWrites writes) {
+        this.writes = writes;
+    }
 
     /**
      * Finds the foreign keys and triggers in the migrations and the scripts of some modules.
@@ -40,6 +46,11 @@ public record IndirectCheck(IndirectWrites writes) {
                         ? writes
                         : writes.and(checker.withSchema(migrated.schemaAfter(scripts))
                                 .indirect()));
+    }
+
+    /** Whether no foreign key or trigger leads to a fenced table. */
+    public boolean isEmpty() {
+        return writes.isEmpty();
     }
 
     SqlChecker inform(SqlChecker checker) {

@@ -70,7 +70,6 @@ final class IndirectWriters {
         SqlChecker checker = new SqlChecker(module.declarations());
         Schema schema = new MigrationCheck(module.inputs(), checker).schema();
         return !IndirectCheck.of(all, module.declarations(), checker, schema)
-                .writes()
                 .isEmpty();
     }
 

@@ -111,12 +111,10 @@ final class WrittenRows {
                     .anyMatch(write -> orm.declarations().fenced().stream()
                             .map(FencedTable::name)
                             .anyMatch(write::mayWrite))) {
-                writes.declared()
-                        .texts(use)
+                writes.texts(use)
                         .forEach(sql -> sql.writes().forEach(write -> found.add(ofStatement(body, use, sql, write))));
             } else if (use.isRun()
-                    && writes.declared()
-                            .texts(use)
+                    && writes.texts(use)
                             .anyMatch(sql -> sql.text().text().chars().noneMatch(Character::isLetter))) {
                 // The whole statement comes from a caller.
                 found.add(UNKNOWN);
@@ -136,7 +134,7 @@ final class WrittenRows {
             update.assignments().forEach(each -> values.remove(each.column()));
         }
         RowOfStatement rows = new RowOfStatement(selected.get().table(), values);
-        RowOfCall.Row row = writes.summaries().rowOfCall().selected(body.member(), use, sql, rows);
+        RowOfCall.Row row = writes.selected(body.member(), use, sql, rows);
         Map<String, KeyValue> key = new HashMap<>();
         row.key()
                 .forEach((column, value) ->

@@ -225,7 +225,7 @@ public final class ClaimEntityCheck {
             RowStatementCheck rules,
             FileFindings findings) {
         Member member = write.member();
-        JobEntityFixes fixes = new JobEntityFixes(write, declarations);
+        JobEntityFixes fixes = new JobEntityFixes(write, facts, declarations);
         if (outcome.isEmpty() || outcome.get().gap().isPresent()) {
             // The finding may be allowed, and no other statement can rely on SQL that is not known.
             if (outcome.flatMap(HeldRows.Outcome::gap).filter(Gap::lowersEpoch).isEmpty()
@@ -291,7 +291,7 @@ public final class ClaimEntityCheck {
             if (purge.findings().isEmpty() && !purge.sites().isEmpty()) {
                 purge.sites().forEach(findings::add);
             } else if (purge.findings().stream().anyMatch(each -> each.faultKind() == FaultKind.OTHER_STATEMENT)) {
-                report(new JobEntityFixes(write, declarations).besideWrongWorker(), write, findings);
+                report(new JobEntityFixes(write, facts, declarations).besideWrongWorker(), write, findings);
             } else {
                 isProved(
                         write,

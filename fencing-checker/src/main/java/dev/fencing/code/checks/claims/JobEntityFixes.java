@@ -41,10 +41,10 @@ final class JobEntityFixes {
     private final Member member;
     private final ClaimTable table;
 
-    JobEntityFixes(JobEntityWrite write, Declarations declarations) {
+    JobEntityFixes(JobEntityWrite write, WorkerFacts facts, Declarations declarations) {
         this.write = write;
         this.declarations = declarations;
-        this.facts = write.facts();
+        this.facts = facts;
         this.interruptions = new Interruptions(facts.transactions());
         this.member = write.member();
         this.table = write.table();

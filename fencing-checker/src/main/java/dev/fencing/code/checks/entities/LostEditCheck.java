@@ -1,5 +1,6 @@
 package dev.fencing.code.checks.entities;
 
+import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
  * bins.findById(id).get().label = text; // no @DynamicUpdate: the level that a job has just stored is overwritten
  * }</pre>
  */
-public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings findings) {
+public record LostEditCheck(OrmAnalysis orm, MethodSummaries summaries, MethodWrites writes, FileFindings findings) {
 
     public void check(SourceFile file, List<MethodState> bodies) {
         if (!orm.isNeeded() || orm.entities().all().isEmpty()) {
@@ -221,7 +222,7 @@ public record LostEditCheck(OrmAnalysis orm, MethodWrites writes, FileFindings f
 
     /** Returns the attributes that both a job and Hibernate's update write. */
     private List<String> undoneBySave(Entity entity, FencedTable table) {
-        Set<String> assigned = writes.summaries().assignedByJobs(table.name()).orElse(Set.of());
+        Set<String> assigned = summaries.assignedByJobs(table.name()).orElse(Set.of());
         List<Attribute> written = new ArrayList<>(orm.entities().attributes(entity).stream()
                 .filter(each -> assigned.contains(each.column(module())))
                 .toList());

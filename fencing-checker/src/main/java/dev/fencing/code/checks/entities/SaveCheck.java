@@ -124,7 +124,7 @@ public final class SaveCheck {
 
     /** Records the fenced tables that only foreign keys and triggers write when a library writes another table. */
     private void recordIndirect(SqlUse use, Mention at) {
-        if (entities.indirect().writes().isEmpty() || use.is(SqlUse.Trait.POSSIBLE)) {
+        if (entities.indirect().isEmpty() || use.is(SqlUse.Trait.POSSIBLE)) {
             return;
         }
         String method = use.generated().orElseThrow();

@@ -1,5 +1,8 @@
 package dev.fencing.code.checks.file;
 
+import dev.fencing.rule.check.RowOfStatement;
+import dev.fencing.code.summary.RowOfCall;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -27,13 +30,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the statements by which a method and its callees write. It may miss some, so it proves nothing. */
-public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
+public final class MethodWrites {
 
     /** A write. {@code tables} has the names that its target may have, and is empty if that is computed. */
     public record Found(Write write, List<TableName> tables) {
         public boolean mayWrite(TableName table) {
             return tables.isEmpty() || tables.stream().anyMatch(table::matches);
         }
+    }
+
+    private final DeclaredSql declared;
+    private final MethodSummaries summaries;
+
+    public MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
+        this.declared = declared;
+        this.summaries = summaries;
     }
 
     /** Only a method that has no body, or that calls a database library, is worth evaluating. */
@@ -62,8 +73,17 @@ public record MethodWrites(DeclaredSql declared, MethodSummaries summaries) {
         return Stream.concat(declared.uses(method).stream(), inBody);
     }
 
+    public Stream<ParsedSql> texts(SqlUse use) {
+        return declared.texts(use);
+    }
+
+    /** Returns the rows that a statement of a member selects, in terms of that member's parameters. */
+    public RowOfCall.Row selected(Member member, SqlUse use, ParsedSql sql, RowOfStatement rows) {
+        return summaries.rowOfCall().selected(member, use, sql, rows);
+    }
+
     public Stream<Found> in(SqlUse use) {
-        return declared.texts(use)
+        return texts(use)
                 .flatMap(sql -> sql.writes().stream())
                 .map(write -> new Found(write, tablesOf(write, use)));
     }

@@ -36,8 +36,21 @@ import java.util.stream.Collectors;
  * the transaction ends. That holds only for the unchanged epoch of exactly one claim, with the key of the same claim.
  * Any other statement checks nothing, so the writes beside it stay unproved.
  */
-public record CheckedClaims(
-        TransactionModel model, BuiltObjects built, ClaimKeys keys, FlawListener flaws, boolean countsClaims) {
+public final class CheckedClaims {
+
+    private final TransactionModel model;
+    private final BuiltObjects built;
+    private final ClaimKeys keys;
+    private final FlawListener flaws;
+    private final boolean countsClaims;
+
+    public CheckedClaims(TransactionModel model, BuiltObjects built, ClaimKeys keys, FlawListener flaws, boolean countsClaims) {
+        this.model = model;
+        this.built = built;
+        this.keys = keys;
+        this.flaws = flaws;
+        this.countsClaims = countsClaims;
+    }
 
     /**
      * Returns the claims that every possible text of a statement checks, in a way that gives the same kind of result.

@@ -100,7 +100,7 @@ final class Interpreter {
         this.identities = new Identities(model, stack, built, keys);
         this.checks = new CheckedClaims(model, built, keys, hooks.flaws, hooks.sites.countsClaims());
         this.ownClaims = new OwnClaims(model, stack, hooks.sites.countsClaims());
-        this.tracker = new RowTracker(stack, checks, hooks.rows, followsRows);
+        this.tracker = new RowTracker(model, stack, keys, checks, hooks.rows, followsRows);
     }
 
     /** Runs the first method, and runs it again for as long as it learns something that its earlier code needed. */

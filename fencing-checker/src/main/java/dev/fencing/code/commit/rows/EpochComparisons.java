@@ -59,7 +59,7 @@ public final class EpochComparisons {
                                 .judge()
                                 .judgesEpoch(
                                         run.stack,
-                                        run.checks.keys(),
+                                        run.keys,
                                         new ComparisonJudge.Comparison(source.at(), at),
                                         epoch)
                 ? run.checks.ofRow(source.table(), run.rows.key(row, state), epoch)

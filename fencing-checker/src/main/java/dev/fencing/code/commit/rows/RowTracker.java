@@ -1,5 +1,6 @@
 package dev.fencing.code.commit.rows;
 
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
 import dev.fencing.code.commit.claimcheck.CallStack;
 import dev.fencing.code.commit.claimcheck.CheckedClaims;
 import dev.fencing.code.commit.program.TransactionModel;
@@ -13,6 +14,7 @@ public final class RowTracker {
 
     final TransactionModel model;
     final CallStack stack;
+    final ClaimKeys keys;
     final CheckedClaims checks;
     final RowHooks hooks;
     final boolean followsRows;
@@ -26,8 +28,9 @@ public final class RowTracker {
     public final Optional<EntityStores> stores;
 
     /** Without {@code followsRows}, no query starts a row, so no test in Java counts as a claim check. */
-    public RowTracker(CallStack stack, CheckedClaims checks, RowHooks hooks, boolean followsRows) {
-        this.model = checks.model();
+    public RowTracker(TransactionModel model, CallStack stack, ClaimKeys keys, CheckedClaims checks, RowHooks hooks, boolean followsRows) {
+        this.model = model;
+        this.keys = keys;
         this.stack = stack;
         this.checks = checks;
         this.hooks = hooks;

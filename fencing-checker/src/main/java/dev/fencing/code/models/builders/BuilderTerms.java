@@ -1,5 +1,6 @@
 package dev.fencing.code.models.builders;
 
+import dev.fencing.code.state.MethodState;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Renders the arithmetic and the value lists of a query builder. */
-record BuilderTerms(QueryBuilderModel builders) {
+record BuilderTerms(MethodState body, QueryBuilderModel builders) {
 
     /** Renders {@code a.plus(b)} or {@code timestampAdd(a, b, unit)}. */
     Fragment calculated(Optional<Fragment> receiver, List<Expression> arguments, String operator, Span at) {
@@ -81,7 +82,7 @@ record BuilderTerms(QueryBuilderModel builders) {
     }
 
     private boolean isValue(Expression argument) {
-        Optional<String> type = builders.body().types().of(argument);
+        Optional<String> type = body.types().of(argument);
         return argument instanceof Expression.Value
                 || argument instanceof Expression.Concatenation
                 || type.filter(Containers::isValue).isPresent();

@@ -28,9 +28,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Renders the calls of a query builder as SQL. */
-public record QueryBuilderModel(MethodState body, Evaluator evaluator) implements LibraryModel {
+public final class QueryBuilderModel implements LibraryModel {
 
     private static final Set<String> ROWS = Set.of("row", "of", "asList");
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+
+    public QueryBuilderModel(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
@@ -193,7 +201,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
                 .orElseGet(() -> fragments(named ? arguments.subList(1, arguments.size()) : arguments));
         Supplier<List<Fragment>> operands = () -> written.isPresent()
                 ? conditions
-                : arguments.stream().map(new BuilderTerms(this)::operands).toList();
+                : arguments.stream().map(new BuilderTerms(body, this)::operands).toList();
         building.statements().forEach(each -> each.restrict(conditions, operands, widens ? "OR" : joiner));
     }
 
@@ -284,9 +292,9 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
         } else if (operation instanceof Operation.Compares compares) {
             return Optional.of(compared(operands(receiver, arguments, true), compares, at));
         } else if (operation instanceof Operation.Calculates calculates) {
-            return Optional.of(new BuilderTerms(this).calculated(receiver, arguments, calculates.operator(), at));
+            return Optional.of(new BuilderTerms(body, this).calculated(receiver, arguments, calculates.operator(), at));
         } else if (operation instanceof Operation.TestsMembership lists && receiver.isPresent()) {
-            return Optional.of(new BuilderTerms(this).listed(receiver.get(), arguments, lists.operator(), at));
+            return Optional.of(new BuilderTerms(body, this).listed(receiver.get(), arguments, lists.operator(), at));
         } else if (operation instanceof Operation.Combines combines) {
             return Optional.of(combined(operands(receiver, arguments, false), combines.joiner(), at));
         } else if (operation instanceof Operation.Narrows && receiver.isPresent()) {
