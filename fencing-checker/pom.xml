@@ -213,12 +213,15 @@
                             <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
                             <includes>
                                 <include>com/**</include>
+                                <include>META-INF/*LICENSE</include>
+                                <include>META-INF/NOTICE</include>
                             </includes>
                         </filter>
                         <filter>
                             <artifact>com.fasterxml.woodstox:woodstox-core</artifact>
                             <includes>
                                 <include>com/**</include>
+                                <include>META-INF/*LICENSE</include>
                             </includes>
                             <!-- Its schema validators are unused. -->
                             <excludes>
@@ -230,6 +233,7 @@
                             <artifact>org.codehaus.woodstox:stax2-api</artifact>
                             <includes>
                                 <include>org/**</include>
+                                <include>META-INF/*LICENSE</include>
                             </includes>
                         </filter>
                         <filter>
@@ -239,6 +243,11 @@
                             </includes>
                         </filter>
                     </filters>
+                    <transformers>
+                        <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                            <resource>META-INF/LICENSE</resource>
+                        </transformer>
+                    </transformers>
                     <relocations>
                         <relocation>
                             <pattern>net.sf.jsqlparser</pattern>

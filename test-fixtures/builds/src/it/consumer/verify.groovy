@@ -41,6 +41,7 @@ def groups = entries(cli).findAll { it.endsWith('/pom.properties') }.collect { i
 assert groups.findAll { !notices.contains(it) } == ['dev.fencing']
 assert entry(cli, 'META-INF/LICENSE').contains('Stax2')
 assert entry(cli, 'META-INF/NOTICE').contains('Jackson')
+assert entry(artifact('checker', '.jar'), 'META-INF/NOTICE').contains('Jackson')
 
 // The checker brings no class that a user's library could have too.
 assert entries(artifact('checker', '.jar')).every { !it.endsWith('.class') || it =~ '^(dev|shaded)/fencing/' }

@@ -25,6 +25,9 @@ final class BaselineJson {
     /** Matches a string, or in group 1 the end of an entry whose comma a merge in git has lost. */
     private static final Pattern LOST_COMMA = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|(})(?=\\s*+\\{)");
 
+    /** The parts of Jackson's messages that name its own state and settings. */
+    private static final String PARSER_DETAILS = " \\((?:start marker at|for \\w+ starting at) .*|, from `[^`]*`";
+
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -49,7 +52,7 @@ final class BaselineJson {
         } catch (JsonProcessingException malformed) {
             JsonLocation at = malformed.getLocation();
             throw new IllegalArgumentException(
-                    malformed.getOriginalMessage().replaceFirst(" \\((?:start marker at|for \\w+ starting at) .*", "")
+                    malformed.getOriginalMessage().replaceFirst(PARSER_DETAILS, "")
                             + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()),
                     malformed);
         } catch (IOException e) {
