@@ -76,7 +76,8 @@ public record BaselineEntry(
     }
 
     /** Entries with the same key are counted together. */
-    public record Key(String path, String job, String writer, String source, String rule, String fingerprint, int version) {}
+    public record Key(
+            String path, String job, String writer, String source, String rule, String fingerprint, int version) {}
 
     /**
      * What is written, wherever that is. Only entries and occurrences of one identity can match.

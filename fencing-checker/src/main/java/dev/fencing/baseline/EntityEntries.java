@@ -1,6 +1,5 @@
 package dev.fencing.baseline;
 
-import dev.fencing.baseline.match.Occurrences;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.EntityOperations;

@@ -1,13 +1,8 @@
 package dev.fencing.baseline;
 
-import dev.fencing.baseline.earlier.LegacyFingerprints;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import java.util.Map;
 
-/**
- * A finding with the text of its file, and its hash of version 2, which SARIF also uses.
- */
+/** A finding with the text of its file, and its hash of version 2, which SARIF also uses. */
 public final class Fingerprint {
 
     private final Finding finding;

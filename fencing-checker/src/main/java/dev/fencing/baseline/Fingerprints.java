@@ -62,9 +62,11 @@ public final class Fingerprints {
         int end = Math.max(start, Math.min(finding.end(), text.length()));
         if (java.isPresent()) {
             // SQL that a library generates, or that has parts computed at run time, does not show which rows it writes.
-            boolean literal =
-                    finding.identity().statement().filter(StatementDigest::complete).isPresent()
-                            && java.get().isLiteral(start);
+            boolean literal = finding.identity()
+                            .statement()
+                            .filter(StatementDigest::complete)
+                            .isPresent()
+                    && java.get().isLiteral(start);
             return literal ? Stream.empty() : java.get().statement(start, end);
         }
         if (finding.identity().statement().isPresent()) {

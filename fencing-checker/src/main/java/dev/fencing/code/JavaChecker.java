@@ -1,7 +1,5 @@
 package dev.fencing.code;
 
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.FenceChoice;
 import dev.fencing.budget.Diagnostics;
 import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.checks.CrossFileChecker;
@@ -51,6 +49,8 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.FenceChoice;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.Protocols;
@@ -62,13 +62,10 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks Java source files in the context of their module.
- */
+/** Checks Java source files in the context of their module. */
 public final class JavaChecker {
 
     private final ProgramContext program;
@@ -114,8 +111,7 @@ public final class JavaChecker {
         Optional<Protocols> shared = checker.protocols();
         Protocols protocols = shared.orElseGet(() -> new Protocols(declarations, !seesBuild));
         this.mustCollect = shared.isEmpty() && !declarations.claims().isEmpty();
-        SqlChecker sql = checker.addingTo(protocols)
-                .withCounters(SharedCounters.in(module, declarations));
+        SqlChecker sql = checker.addingTo(protocols).withCounters(SharedCounters.in(module, declarations));
         EntityQueries queries = EntityQueries.of(Entities.of(module), declarations, sql.indirect(), sql, today);
         DeclaredSql declaredSql = new DeclaredSql(module, mapperSql, surroundings.unreliable());
         new TicketFinders(declaredSql, queries.declarations()).declare();
@@ -178,11 +174,7 @@ public final class JavaChecker {
 
     /** Creates the checker of the Maven plugin, which applies {@code @SuppressWarnings} itself. */
     static JavaChecker inProject(
-            Module sources,
-            Declarations declarations,
-            SqlChecker checker,
-            Surroundings surroundings,
-            LocalDate today) {
+            Module sources, Declarations declarations, SqlChecker checker, Surroundings surroundings, LocalDate today) {
         return new JavaChecker(sources, declarations, checker, surroundings, today, true, true);
     }
 

@@ -2,7 +2,6 @@ package dev.fencing.code;
 
 import dev.fencing.code.assumptions.Assumptions;
 import dev.fencing.code.commit.program.OpenInView;
-import dev.fencing.code.commit.program.OtherModules;
 import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.declarations.AbsentTables;
 import dev.fencing.code.execution.RuntimePresence;
@@ -11,13 +10,10 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.mapping.NameFacts;
 import dev.fencing.code.paths.DynamicPools;
 import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.FenceChoice;
-import dev.fencing.rule.Finding;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.MappedClass;
 import java.util.List;
@@ -44,9 +40,18 @@ public final class Module {
      * @param mapped the classes that mapping files map to tables
      */
     public static Module of(
-            List<SourceFile> files, ClasspathLookup outside, List<MappedClass> mapped, SqlParser sql, ModuleGraph modules) {
+            List<SourceFile> files,
+            ClasspathLookup outside,
+            List<MappedClass> mapped,
+            SqlParser sql,
+            ModuleGraph modules) {
         return new Module(new ProgramIndex(
-                files, outside, mapped, sql, modules, (program, value, in) -> new FieldValues(program).strings(value, in)));
+                files,
+                outside,
+                mapped,
+                sql,
+                modules,
+                (program, value, in) -> new FieldValues(program).strings(value, in)));
     }
 
     public ProgramIndex index() {

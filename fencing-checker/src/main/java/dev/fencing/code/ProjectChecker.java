@@ -1,6 +1,5 @@
 package dev.fencing.code;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.code.checks.Focus;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.survey.JobSurvey;
@@ -10,6 +9,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChoice;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.List;

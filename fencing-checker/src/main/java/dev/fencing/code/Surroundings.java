@@ -27,7 +27,8 @@ public record Surroundings(
         List<NamedWrite> named,
         Set<String> unreliable) {
 
-    public static final Surroundings NONE = new Surroundings(Set.of(), Map.of(), Map.of(), Set.of(), List.of(), Set.of());
+    public static final Surroundings NONE =
+            new Surroundings(Set.of(), Map.of(), Map.of(), Set.of(), List.of(), Set.of());
 
     public Surroundings {
         answering = Set.copyOf(answering);

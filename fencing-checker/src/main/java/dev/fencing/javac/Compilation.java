@@ -1,7 +1,5 @@
 package dev.fencing.javac;
 
-import dev.fencing.code.resolve.ModuleGraph;
-import dev.fencing.code.resolve.ClasspathLookup;
 import com.google.errorprone.ErrorProneFlags;
 import com.google.errorprone.VisitorState;
 import com.sun.source.tree.CompilationUnitTree;
@@ -33,6 +31,8 @@ import dev.fencing.code.declarations.TableDeclarations;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.models.generated.GeneratedRepositories;
+import dev.fencing.code.resolve.ClasspathLookup;
+import dev.fencing.code.resolve.ModuleGraph;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
@@ -256,7 +256,7 @@ final class Compilation implements TaskListener {
         ProgramIndex program = module.index();
         MappedTables.configure(program, naming.prefixes(), table -> false);
         if (settings.disablesOpenInView()) {
-            module.disableOpenInView( file -> true);
+            module.disableOpenInView(file -> true);
         }
         Declarations own = TableDeclarations.in(program)
                 .and(retained.declarations(outside))
@@ -294,7 +294,7 @@ final class Compilation implements TaskListener {
         }
         // The plugin also reads the settings of the other modules.
         Optional<String> primary = others.isEmpty() ? settings.primaryPool() : Optional.empty();
-        primary.ifPresent(name -> module.configureDynamicPools( List.of(name)));
+        primary.ifPresent(name -> module.configureDynamicPools(List.of(name)));
         hasUnreadPools =
                 primary.isEmpty() && outside.exists(DataSources.DYNAMIC_ANNOTATION) && settings.mayHaveDynamicPools();
         if (retained.hasSkippedSources()) {
@@ -314,8 +314,7 @@ final class Compilation implements TaskListener {
         return checker.isPresent()
                 && attributed.values().stream()
                         .filter(file -> file.path().equals(finding.path()))
-                        .anyMatch(file ->
-                                checker.get().otherModules().reliesOnUnseenCode(finding, file));
+                        .anyMatch(file -> checker.get().otherModules().reliesOnUnseenCode(finding, file));
     }
 
     /** Returns the findings that are neither left to the plugin nor in the baseline. */

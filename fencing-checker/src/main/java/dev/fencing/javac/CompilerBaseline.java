@@ -4,10 +4,10 @@ import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineException;
 import dev.fencing.baseline.BaselineFile;
-import dev.fencing.baseline.match.BaselineMatcher;
 import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.match.BaselineMatcher;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
@@ -159,10 +159,12 @@ final class CompilerBaseline {
      * other caller.
      */
     private static boolean dependsOnOtherModules(Finding finding, Elements classes) {
-        return finding.evidence().indirection()
+        return finding.evidence()
+                        .indirection()
                         .filter(Indirection.UnseenUse.class::isInstance)
                         .isPresent()
-                || finding.evidence().paths()
+                || finding.evidence()
+                        .paths()
                         .filter(paths -> !paths.entries().isEmpty()
                                 && paths.entries().stream()
                                         .allMatch(each -> each.uncalled()

@@ -111,7 +111,8 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                 .orElse("");
         return buildDescription(new SimpleDiagnosticPosition(finding.start()))
                 .setMessage(Offer.message(finding, explained.offers())
-                        + finding.evidence().order()
+                        + finding.evidence()
+                                .order()
                                 .map(order -> "\n  order: " + order.describe())
                                 .orElse("")
                         + advice

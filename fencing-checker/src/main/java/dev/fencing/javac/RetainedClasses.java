@@ -1,6 +1,5 @@
 package dev.fencing.javac;
 
-import dev.fencing.code.resolve.ClasspathLookup;
 import com.sun.tools.javac.code.Symbol;
 import com.sun.tools.javac.code.Symbol.ClassSymbol;
 import com.sun.tools.javac.code.Type;
@@ -12,6 +11,7 @@ import dev.fencing.code.Module;
 import dev.fencing.code.classpath.ClassSignatures;
 import dev.fencing.code.commit.program.SkippedSources;
 import dev.fencing.code.declarations.TableDeclarations;
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.DeclarationException;

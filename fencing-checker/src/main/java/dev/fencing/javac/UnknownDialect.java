@@ -1,9 +1,9 @@
 package dev.fencing.javac;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.code.mapping.Entities;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.parse.DialectChooser;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
@@ -84,7 +84,8 @@ final class UnknownDialect {
     List<Finding> remaining(List<Finding> findings) {
         List<Finding> remaining = new ArrayList<>();
         for (Finding finding : findings) {
-            finding.identity().statement()
+            finding.identity()
+                    .statement()
                     .map(statement -> unknownParameters.get(statement.hash()))
                     .ifPresentOrElse(left::addWithoutDialect, () -> remaining.add(finding));
         }

@@ -132,7 +132,8 @@ public record CallPaths(List<Entry> entries, List<Write> writes) {
                                             .or(() -> Indirection.ofAll(more.stream()
                                                     .map(Place::at)
                                                     .filter(each -> each.table().equals(Optional.of(write.table())))
-                                                    .map(found -> found.evidence().indirection()))));
+                                                    .map(found ->
+                                                            found.evidence().indirection()))));
                         })
                         .toList());
     }

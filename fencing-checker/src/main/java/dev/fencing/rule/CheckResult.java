@@ -21,8 +21,8 @@ public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
      */
     public boolean isAccepted() {
         return findings.stream()
-                .allMatch(finding ->
-                        finding.rule() == Rule.UnfencedInsert || finding.evidence().order().isPresent());
+                .allMatch(finding -> finding.rule() == Rule.UnfencedInsert
+                        || finding.evidence().order().isPresent());
     }
 
     public CheckResult and(CheckResult other) {

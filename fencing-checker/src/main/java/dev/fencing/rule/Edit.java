@@ -1,8 +1,5 @@
 package dev.fencing.rule;
 
-import java.util.Comparator;
-import java.util.List;
-
 /**
  * A text replacement.
  *
@@ -10,5 +7,4 @@ import java.util.List;
  * @param end the end offset, exclusive; equal to {@code start} for an insertion
  * @param text the replacement
  */
-public record Edit(int start, int end, String text) {
-}
+public record Edit(int start, int end, String text) {}

@@ -32,9 +32,13 @@ public final class FenceChoice {
 
     /** Whether a finding is about an unfenced write that a job may run. */
     public static boolean concerns(Finding finding) {
-        Stream<CallPaths.Entry> entries =
-                finding.evidence().paths().map(CallPaths::entries).or(() -> finding.identity().code().flatMap(CodeSummary::jobs)).stream()
-                        .flatMap(List::stream);
+        Stream<CallPaths.Entry> entries = finding
+                .evidence()
+                .paths()
+                .map(CallPaths::entries)
+                .or(() -> finding.identity().code().flatMap(CodeSummary::jobs))
+                .stream()
+                .flatMap(List::stream);
         return finding.rule() == Rule.UnfencedWrite
                 && finding.table().isPresent()
                 && entries.anyMatch(each -> each.origin() == CallPaths.Origin.JOB);

@@ -1,6 +1,5 @@
 package dev.fencing.rule;
 
-
 /**
  * A part of a file. Its offsets count UTF-16 units from 0.
  *

@@ -45,17 +45,23 @@ public sealed interface Indirection {
                 .orElse(Optional.empty());
     }
 
-    /** A write of another table that the database passes on, or a call that runs a statement which is set up elsewhere. */
+    /**
+     * A write of another table that the database passes on, or a call that runs a statement which is set up elsewhere.
+     */
     record IndirectWrite(Set<String> links, String explanation, List<CallPaths.Write> setUps) implements Indirection {
 
-        /** Returns the value for running a statement that is set up at a place, and that has the value {@code own} there. */
+        /**
+         * Returns the value for running a statement that is set up at a place, and that has the value {@code own}
+         * there.
+         */
         public static IndirectWrite ofStored(
                 CallPaths.Place place, Optional<StatementDigest> sql, Optional<Indirection> own, boolean allowed) {
             String where = "The statement is in " + place.member();
             if (allowed) {
                 return new IndirectWrite(Set.of(), where + ", where it is allowed for every caller.", List.of());
             }
-            CallPaths.Write setUp = new CallPaths.Write(place.at().table().orElse(""), place, sql, List.of(place), List.of());
+            CallPaths.Write setUp =
+                    new CallPaths.Write(place.at().table().orElse(""), place, sql, List.of(place), List.of());
             return new IndirectWrite(
                     own.map(Indirection::links).orElse(Set.of()),
                     where + "." + own.map(each -> " " + each.explanation()).orElse(""),

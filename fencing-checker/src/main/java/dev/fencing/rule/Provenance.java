@@ -1,9 +1,8 @@
 package dev.fencing.rule;
 
-
 import java.util.Optional;
 
-/** Where a value comes from.  */
+/** Where a value comes from. */
 public sealed interface Provenance {
 
     /** The claim's epoch. */

@@ -140,7 +140,7 @@ public record WriteSite(
         FENCED,
         ALLOWED,
         VIOLATING,
-        /** In a migration that ran before the table was protected.  */
+        /** In a migration that ran before the table was protected. */
         OLD
     }
 }

@@ -19,9 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The tables, views, synonyms, routines, triggers and rules defined by the analysed statements.
- */
+/** The tables, views, synonyms, routines, triggers and rules defined by the analysed statements. */
 public final class Schema {
 
     final Map<Integer, Table> tables = new LinkedHashMap<>();

@@ -6,9 +6,7 @@ import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One change that a statement makes to the schema. Column and constraint names are unquoted and in lower case.
- */
+/** One change that a statement makes to the schema. Column and constraint names are unquoted and in lower case. */
 public sealed interface SchemaChange {
 
     /**

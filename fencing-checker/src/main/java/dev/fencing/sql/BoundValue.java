@@ -37,9 +37,7 @@ public record BoundValue(
         PRESENT_TIME,
         /** The value contains a random UUID that was generated in the same call of the Java method. */
         UNIQUE,
-        /**
-         * Other code passes the value: the column that it has read, or one of the choices for it or its elements.
-         */
+        /** Other code passes the value: the column that it has read, or one of the choices for it or its elements. */
         PASSED,
         OTHER
     }

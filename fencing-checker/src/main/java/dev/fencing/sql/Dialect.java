@@ -1,7 +1,5 @@
 package dev.fencing.sql;
 
-import java.util.Optional;
-
 /**
  * The syntax and behaviour of one database, as needed to find statements and writes.
  *

@@ -2,7 +2,6 @@ package dev.fencing.sql;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 

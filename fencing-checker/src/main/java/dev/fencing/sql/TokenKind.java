@@ -1,8 +1,6 @@
 package dev.fencing.sql;
 
-/**
- * The type of a {@link Token}. Comments and white space produce no tokens.
- */
+/** The type of a {@link Token}. Comments and white space produce no tokens. */
 public enum TokenKind {
     /** A keyword or an unquoted name. */
     WORD,

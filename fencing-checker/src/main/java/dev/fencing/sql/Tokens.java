@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/**
- * A sequence of tokens, such as a statement or clause, with its text. Immutable; slices share one list.
- */
+/** A sequence of tokens, such as a statement or clause, with its text. Immutable; slices share one list. */
 public final class Tokens {
 
     private final SqlText text;
@@ -81,8 +79,8 @@ public final class Tokens {
     }
 
     /**
-     * Returns the index of the first of the keywords or symbols at or after {@code from}, also inside
-     * brackets, or {@link #size()} if there is none.
+     * Returns the index of the first of the keywords or symbols at or after {@code from}, also inside brackets, or
+     * {@link #size()} if there is none.
      */
     public int find(int from, String... keywords) {
         for (int i = from, size = size(); i < size; i++) {

@@ -2,9 +2,7 @@ package dev.fencing.table;
 
 import java.util.Locale;
 
-/**
- * A physical naming strategy of Hibernate. It applies to the names in annotations as well as to class names.
- */
+/** A physical naming strategy of Hibernate. It applies to the names in annotations as well as to class names. */
 public enum NamingStrategy {
     /**
      * The default of Spring Boot 3: {@code UserWallet} is {@code user_wallet}, and {@code SMSCredit} is

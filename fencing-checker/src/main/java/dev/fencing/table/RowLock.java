@@ -1,8 +1,6 @@
 package dev.fencing.table;
 
-/**
- * Whether a successful claim check of the same transaction holds the row that a statement changes.
- */
+/** Whether a successful claim check of the same transaction holds the row that a statement changes. */
 public enum RowLock {
     NONE,
     /** The check has compared the epoch or ticket. */

@@ -1,19 +1,18 @@
 package dev.fencing.fuzz;
 
-import dev.fencing.rule.Edits;
-import java.util.Optional;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Edit;
+import dev.fencing.rule.Edits;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Migration;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.TableOptions;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 
 /** Findings stand in the file, and what would mend them can be put in place, in a script as in a migration. */
 class FindingsFuzzTest {
@@ -32,7 +31,8 @@ class FindingsFuzzTest {
     private static void read(SqlSource source) {
         List<Migration> history = List.of(new Migration("V1", List.of(source)));
         CHECKER.withSchema(CHECKER.schemaAfter(history));
-        for (CheckResult result : List.of(CHECKER.script(source, SqlOrigin.Script.SQL), CHECKER.history(history, Optional.empty()))) {
+        for (CheckResult result :
+                List.of(CHECKER.script(source, SqlOrigin.Script.SQL), CHECKER.history(history, Optional.empty()))) {
             result.findings().forEach(finding -> stands(finding, source.text().text()));
         }
     }

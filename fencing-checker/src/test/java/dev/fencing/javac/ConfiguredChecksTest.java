@@ -1,11 +1,11 @@
 package dev.fencing.javac;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.BugPattern.SeverityLevel;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import java.util.List;
@@ -26,7 +26,8 @@ final class ConfiguredChecksTest {
         -Xep:UnfencedWrite:OFF,                     ERROR
         """)
     void theArgumentsCanHideAnError(String arguments, Severity expected) {
-        Finding finding = Finding.of(Rule.UnfencedClaim, new FileRange("file:///shop/old/Jobs.java", 0, 0), Optional.empty(), "", Fix.NONE);
+        Finding finding = Finding.of(
+                Rule.UnfencedClaim, new FileRange("file:///shop/old/Jobs.java", 0, 0), Optional.empty(), "", Fix.NONE);
         ConfiguredChecks checks =
                 new ConfiguredChecks(List.of(arguments.split(" ", -1)), Map.of("UnfencedClaim", SeverityLevel.ERROR));
 
@@ -40,7 +41,8 @@ final class ConfiguredChecksTest {
         -XepDisableAllWarnings, OFF
         """)
     void theArgumentsCanRaiseOrHideTheWarningOfAnErrorCheck(String argument, Severity expected) {
-        Finding finding = Finding.of(Rule.LostWork, new FileRange("file:///Jobs.java", 0, 0), Optional.empty(), "", Fix.NONE);
+        Finding finding =
+                Finding.of(Rule.LostWork, new FileRange("file:///Jobs.java", 0, 0), Optional.empty(), "", Fix.NONE);
         ConfiguredChecks checks = new ConfiguredChecks(List.of(argument), Map.of("LostWork", SeverityLevel.ERROR));
 
         assertThat(checks.severity(finding, Severity.WARNING)).isEqualTo(expected);

@@ -1,12 +1,12 @@
 package dev.fencing.rule;
 
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.message.SchemaMessages;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
@@ -144,8 +144,10 @@ final class ClaimMessagesTest {
     void aTeamWithASequenceIsNotToldToAddOne(String sql) {
         EpochCounters counters =
                 EpochCounters.DEFAULT.andOfClaims(List.of("SET lease_epoch = nextval('epochs')"), TABLES);
-        Finding finding = new SqlChecker(TABLES).withCounters(counters)
-                .script(new SqlSource("a.sql", SqlText.of(sql), Dialects.named("postgresql")), SqlOrigin.Script.SQL) .findings()
+        Finding finding = new SqlChecker(TABLES)
+                .withCounters(counters)
+                .script(new SqlSource("a.sql", SqlText.of(sql), Dialects.named("postgresql")), SqlOrigin.Script.SQL)
+                .findings()
                 .get(0);
 
         assertThat(finding.message() + finding.remedy())

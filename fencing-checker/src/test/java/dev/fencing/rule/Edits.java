@@ -12,7 +12,8 @@ public final class Edits {
     public static String apply(String text, List<Edit> edits) {
         StringBuilder edited = new StringBuilder();
         int at = 0;
-        for (Edit edit : edits.stream().sorted(Comparator.comparingInt(Edit::start)).toList()) {
+        for (Edit edit :
+                edits.stream().sorted(Comparator.comparingInt(Edit::start)).toList()) {
             edited.append(text, at, edit.start()).append(edit.text());
             at = edit.end();
         }

@@ -1,8 +1,8 @@
 package dev.fencing.rule;
 
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.dialect.Dialects;
@@ -63,11 +63,15 @@ final class Examples {
     }
 
     List<String> java(JavaPlace place, String sql) {
-        return show(checker().java("Stock.java", ParsedSql.ofString(source("Stock.java", sql)), place, Notation.SQL), List.of(sql));
+        return show(
+                checker().java("Stock.java", ParsedSql.ofString(source("Stock.java", sql)), place, Notation.SQL),
+                List.of(sql));
     }
 
     List<String> mapper(Optional<JavaPlace> method, String sql) {
-        return show(checker().mapper("Mapper.xml", ParsedSql.ofString(source("Mapper.xml", sql)), method, Notation.MAPPER), List.of(sql));
+        return show(
+                checker().mapper("Mapper.xml", ParsedSql.ofString(source("Mapper.xml", sql)), method, Notation.MAPPER),
+                List.of(sql));
     }
 
     SqlSource source(String path, String sql) {

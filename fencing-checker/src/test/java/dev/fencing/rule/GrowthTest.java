@@ -1,9 +1,9 @@
 package dev.fencing.rule;
 
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.dialect.Dialects;

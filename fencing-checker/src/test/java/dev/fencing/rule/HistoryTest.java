@@ -1,8 +1,8 @@
 package dev.fencing.rule;
 
-import dev.fencing.rule.context.SqlOrigin;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.schema.Schema;
 import org.junit.jupiter.api.Test;
 

@@ -1,11 +1,10 @@
 package dev.fencing.rule;
 
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
-
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -52,8 +51,7 @@ final class JavaTextTest {
         JavaPlace store = place(new Permission.FencedWrite(List.of(), "app.InventoryStore"), Bindings.unknown());
         JavaPlace other = place(new Permission.FencedWrite(List.of(), "app.InventoryImport"), Bindings.unknown());
         ParsedSql sql = ParsedSql.ofString(postgresql.source("A.java", FENCED));
-        assertThat(checker.java("A.java", sql, store, Notation.SQL).findings())
-                .isEmpty();
+        assertThat(checker.java("A.java", sql, store, Notation.SQL).findings()).isEmpty();
         assertThat(checker.java("A.java", sql, other, Notation.SQL).findings())
                 .extracting(Finding::rule)
                 .containsExactly(Rule.UnfencedWrite);

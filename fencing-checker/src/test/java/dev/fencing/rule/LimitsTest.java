@@ -277,7 +277,8 @@ final class LimitsTest {
                         .scriptResult(insert.repeat(10_006))
                         .findings()
                         .get(10_000)
-                        .identity().statement())
+                        .identity()
+                        .statement())
                 .isNotEqualTo(result.findings().get(10_000).identity().statement());
     }
 

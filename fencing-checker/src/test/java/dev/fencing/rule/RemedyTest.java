@@ -1,9 +1,9 @@
 package dev.fencing.rule;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.rule.message.SwitchedOff;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A fix shows the corrected statement in the author's formatting. */
@@ -182,7 +182,9 @@ final class RemedyTest {
         String created = "CREATE TABLE inventory (sku text, quantity int, writer_epoch bigint NOT NULL DEFAULT 0);";
         CheckResult result = postgresql
                 .checker()
-                .history(postgresql.migrations(created, "UPDATE inventory SET quantity = 0 WHERE sku = :sku;"), Optional.empty());
+                .history(
+                        postgresql.migrations(created, "UPDATE inventory SET quantity = 0 WHERE sku = :sku;"),
+                        Optional.empty());
 
         assertThat(result.findings())
                 .singleElement()
@@ -231,13 +233,15 @@ final class RemedyTest {
     void fixSuggestsBypassingAViewOrExposingItsEpoch() {
         CheckResult result = postgresql
                 .checker()
-                .history(postgresql.migrations(
-                        "CREATE TABLE inventory (sku text, quantity int, writer_epoch bigint NOT NULL DEFAULT 0);",
-                        "CREATE VIEW stock AS SELECT sku, quantity FROM inventory;",
-                        "CREATE FUNCTION clear() RETURNS trigger LANGUAGE plpgsql AS $$"
-                                + " BEGIN UPDATE stock SET quantity = 0; RETURN NEW; END $$;"
-                                + " CREATE TRIGGER clear AFTER INSERT ON orders FOR EACH ROW EXECUTE FUNCTION clear();",
-                        "CREATE PROCEDURE empty(p_epoch bigint) LANGUAGE sql AS $$ UPDATE stock SET quantity = 0 $$;"), Optional.empty());
+                .history(
+                        postgresql.migrations(
+                                "CREATE TABLE inventory (sku text, quantity int, writer_epoch bigint NOT NULL DEFAULT 0);",
+                                "CREATE VIEW stock AS SELECT sku, quantity FROM inventory;",
+                                "CREATE FUNCTION clear() RETURNS trigger LANGUAGE plpgsql AS $$"
+                                        + " BEGIN UPDATE stock SET quantity = 0; RETURN NEW; END $$;"
+                                        + " CREATE TRIGGER clear AFTER INSERT ON orders FOR EACH ROW EXECUTE FUNCTION clear();",
+                                "CREATE PROCEDURE empty(p_epoch bigint) LANGUAGE sql AS $$ UPDATE stock SET quantity = 0 $$;"),
+                        Optional.empty());
 
         assertThat(result.findings()).hasSize(2);
         assertThat(result.findings().get(0).message()).contains("its target stock does not expose writer_epoch");

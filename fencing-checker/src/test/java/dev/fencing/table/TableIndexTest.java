@@ -83,8 +83,8 @@ class TableIndexTest {
     @Test
     void theNameInAMappingSurvivesARoundTrip() {
         TableName declared = TableName.of("userwallet");
-        EntityName entity =
-                new EntityName(Optional.of(Identifier.parse("billing")), Identifier.parse("`UserWallet`"), false, EntityName.Kind.JPA);
+        EntityName entity = new EntityName(
+                Optional.of(Identifier.parse("billing")), Identifier.parse("`UserWallet`"), false, EntityName.Kind.JPA);
         Declarations read = TableIndex.read(
                 TableIndex.write(TableOptions.parse("userwallet", "").withEntities(Map.of(declared, entity))));
 

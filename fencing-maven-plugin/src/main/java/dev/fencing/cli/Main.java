@@ -24,8 +24,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
         abbreviateSynopsis = true,
         usageHelpWidth = 100,
         description = "Finds writes to protected tables that lack the fencing token.",
-        footer = "%nExit codes: 0 clean, 1 findings, 2 bad usage or an incomplete run.%nRun 'explain command-line' for the"
-                + " manual.")
+        footer =
+                "%nExit codes: 0 clean, 1 findings, 2 bad usage or an incomplete run.%nRun 'explain command-line' for the"
+                        + " manual.")
 public final class Main implements Callable<Integer> {
 
     private static final Pattern URL = Pattern.compile("(?s)(?:jdbc:|\\b\\w++://).*");

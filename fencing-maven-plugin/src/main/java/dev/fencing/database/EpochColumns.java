@@ -1,9 +1,9 @@
 package dev.fencing.database;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.guard.GuardedTable;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.schema.Column;
 import dev.fencing.schema.DataType;
@@ -61,7 +61,12 @@ public final class EpochColumns {
     }
 
     private static Finding missingTable(GuardedTable declared) {
-        return Finding.of(Rule.EpochColumnMissing, new FileRange("database/" + declared.name() + ".sql", 0, 0), Optional.of(declared.name().toString()), "The table " + declared.name() + " does not exist or is not visible to this user.", Fix.of("Connect to the database that has it, as a user with access to it."));
+        return Finding.of(
+                Rule.EpochColumnMissing,
+                new FileRange("database/" + declared.name() + ".sql", 0, 0),
+                Optional.of(declared.name().toString()),
+                "The table " + declared.name() + " does not exist or is not visible to this user.",
+                Fix.of("Connect to the database that has it, as a user with access to it."));
     }
 
     private static Finding missingClaimEpoch(GuardedTable declared, LiveTable table) {

@@ -1,9 +1,9 @@
 package dev.fencing.database;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.guard.GuardTrigger;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.dialect.Dialects;

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -72,11 +71,47 @@ public record CheckConfig(
 
     /** Returns a copy that names no paths and no dialect. */
     CheckConfig withDefaultInputs() {
-        return new CheckConfig(root, folder, tables, claimTables, List.of(), List.of(), List.of(), usual, project, declaring, "auto", release, encoding, baseline, complete, allowEmpty, controls, frontEnd);
+        return new CheckConfig(
+                root,
+                folder,
+                tables,
+                claimTables,
+                List.of(),
+                List.of(),
+                List.of(),
+                usual,
+                project,
+                declaring,
+                "auto",
+                release,
+                encoding,
+                baseline,
+                complete,
+                allowEmpty,
+                controls,
+                frontEnd);
     }
 
     /** Returns a copy with other default locations and controls. */
     CheckConfig reading(List<Path> locations, Controls others) {
-        return new CheckConfig(root, folder, tables, claimTables, migrations, mappers, sources, locations, project, declaring, dialect, release, encoding, baseline, complete, allowEmpty, others, frontEnd);
+        return new CheckConfig(
+                root,
+                folder,
+                tables,
+                claimTables,
+                migrations,
+                mappers,
+                sources,
+                locations,
+                project,
+                declaring,
+                dialect,
+                release,
+                encoding,
+                baseline,
+                complete,
+                allowEmpty,
+                others,
+                frontEnd);
     }
 }

@@ -128,8 +128,10 @@ public record GeneratedSources(ModuleConfig module, Map<String, Path> files, Lis
         List<String> excludes = config.usual().stream()
                 .map(place -> ReportPath.of(config.root(), place))
                 .toList();
-        List<Path> locations = Stream.concat(config.usual().stream(), files.values().stream()).toList();
-        return module.with(config.reading(locations, new Controls(config.controls().severities(), excludes)), Role.CHECKED);
+        List<Path> locations =
+                Stream.concat(config.usual().stream(), files.values().stream()).toList();
+        return module.with(
+                config.reading(locations, new Controls(config.controls().severities(), excludes)), Role.CHECKED);
     }
 
     private List<String> problems(Report report, Set<String> known) {

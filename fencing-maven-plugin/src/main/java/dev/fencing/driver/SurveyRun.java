@@ -111,8 +111,9 @@ public final class SurveyRun {
             result.entryPoints().stream().filter(EntryPoint::isRequest).forEach(each -> ofRequests.add(each.table()));
             result.result()
                     .findings()
-                    .forEach(finding ->
-                            finding.evidence().paths().ifPresent(paths -> paths.entries().forEach(entry -> note(entry, files))));
+                    .forEach(finding -> finding.evidence()
+                            .paths()
+                            .ifPresent(paths -> paths.entries().forEach(entry -> note(entry, files))));
             module.config()
                     .declaring()
                     .unresolved()

@@ -92,7 +92,8 @@ final class PostgreSqlGuards implements GuardDialect {
         }
 
         String body(GuardedTable table, GuardVersion version) {
-            // The startup check of an older instance may take a trigger with "RETURN OLD" for one that swallows updates.
+            // The startup check of an older instance may take a trigger with "RETURN OLD" for one that swallows
+            // updates.
             String action = switch (version) {
                 case CURRENT, WITH_REPAIR_ADVICE, WITHOUT_REPAIR_ADVICE ->
                     REFUSE_UNLESS_OBSERVING

@@ -1,7 +1,7 @@
 package dev.fencing.migration;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.input.file.Step;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.Table;
 import dev.fencing.table.TableName;

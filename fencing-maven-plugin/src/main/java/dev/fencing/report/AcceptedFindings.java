@@ -27,12 +27,10 @@ public final class AcceptedFindings {
 
     private static boolean checksCallers(ReportedFinding reported) {
         return (reported.finding().identity().code().flatMap(CodeSummary::jobs).isPresent()
-                        && reported.finding()
-                                .evidence().indirection()
-                                
-                                .isEmpty())
+                        && reported.finding().evidence().indirection().isEmpty())
                 || reported.finding()
-                        .evidence().paths()
+                        .evidence()
+                        .paths()
                         .filter(paths -> paths.writes().stream()
                                 .flatMap(each -> each.indirection().stream())
                                 .noneMatch(Indirection.WithoutRunner.class::isInstance))
@@ -42,7 +40,8 @@ public final class AcceptedFindings {
     private static String line(ReportedFinding reported) {
         String jobs = reported
                 .finding()
-                .evidence().paths()
+                .evidence()
+                .paths()
                 .map(CallPaths::entries)
                 .or(() -> reported.finding().identity().code().flatMap(CodeSummary::jobs))
                 .orElse(List.of())

@@ -27,7 +27,8 @@ record Cause(Rule rule, Severity severity, Optional<String> table, Optional<Stri
 
     static Cause of(ReportedFinding reported) {
         Finding finding = reported.finding();
-        List<CallPaths.Place> chain = finding.evidence().paths().map(CallPaths::chain).orElse(List.of());
+        List<CallPaths.Place> chain =
+                finding.evidence().paths().map(CallPaths::chain).orElse(List.of());
         if (chain.size() > 1) {
             return new Cause(
                     finding.rule(),

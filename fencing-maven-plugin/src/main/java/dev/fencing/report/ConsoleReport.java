@@ -264,7 +264,10 @@ public final class ConsoleReport {
                             .indent(4)
                             .stripTrailing());
         }
-        reported.finding().evidence().order().ifPresent(order -> text.append("\n  order: ").append(oneLine(order.describe())));
+        reported.finding()
+                .evidence()
+                .order()
+                .ifPresent(order -> text.append("\n  order: ").append(oneLine(order.describe())));
         fixes.next(reported.finding(), place.line())
                 .ifPresent(fix -> text.append("\n  fix: ")
                         .append(Printable.clean(fix).strip().replace("\n", "\n       ")));

@@ -61,7 +61,8 @@ record FindingRow(
         Finding finding = reported.finding();
         String path = paths.apply(finding.path());
         Place place = reported.place();
-        List<CallChain> chains = finding.evidence().order()
+        List<CallChain> chains = finding.evidence()
+                .order()
                 .map(each -> List.of(CallChain.of(each, paths)))
                 .or(() -> finding.evidence().paths().map(each -> CallChain.of(each, paths, lines)))
                 .orElse(List.of());

@@ -7,8 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -84,7 +82,7 @@ public final class HelpPage {
      */
     public static Optional<String> named(String name) {
         String wanted = name.strip().replaceFirst("\\.md(#.*)?$", "").replaceFirst("^.*/", "");
-        
+
         Stream<String> rules = Arrays.stream(Rule.values()).map(rule -> "rules/" + rule.id());
         return Stream.concat(Stream.concat(Stream.of(RULES), rules), GUIDES.stream())
                 .filter(page -> page.replaceFirst("^.*/", "").equalsIgnoreCase(wanted))

@@ -117,7 +117,8 @@ public final class JoinedFindings {
     private static Optional<Repeat> key(ReportedFinding reported) {
         Finding finding = reported.finding();
         boolean isChange = isChange(finding);
-        return finding.identity().code()
+        return finding.identity()
+                .code()
                 .filter(code -> isChange || !code.epochOrigin().isEmpty())
                 .map(code -> new Repeat(
                         finding.path(),

@@ -1,11 +1,11 @@
 package dev.fencing.report;
 
-import dev.fencing.baseline.earlier.FollowedLinks;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.baseline.match.BaselineMatcher;
 import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.earlier.FollowedLinks;
+import dev.fencing.baseline.match.BaselineMatcher;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.JobStep;
@@ -124,7 +124,9 @@ public record Report(
 
     /** Returns the findings, without those that only decide the severity of others until a baseline is applied. */
     public List<ReportedFinding> shown() {
-        return findings.stream().filter(each -> !FollowedLinks.isHidden(each.finding())).toList();
+        return findings.stream()
+                .filter(each -> !FollowedLinks.isHidden(each.finding()))
+                .toList();
     }
 
     /** Returns the baseline that suppresses all findings. */
@@ -151,8 +153,8 @@ public record Report(
     /** Suppresses the findings of a baseline. All its unmatched entries are stale, whichever files were checked. */
     public Report suppressing(Baseline baseline, SourceView view) {
         BaselineMatcher matcher = new BaselineMatcher(baseline, UnaryOperator.identity(), view);
-        List<ReportedFinding> remaining =
-                matcher.remaining(FollowedLinks.toMatch(findings, ReportedFinding::finding), ReportedFinding::fingerprint);
+        List<ReportedFinding> remaining = matcher.remaining(
+                FollowedLinks.toMatch(findings, ReportedFinding::finding), ReportedFinding::fingerprint);
         Set<ReportedFinding> open = new HashSet<>(remaining);
         List<ReportedFinding> suppressed = Stream.concat(
                         baselined.stream(), shown().stream().filter(each -> !open.contains(each)))

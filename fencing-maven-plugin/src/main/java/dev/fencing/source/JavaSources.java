@@ -1,10 +1,5 @@
 package dev.fencing.source;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.code.Module;
 import dev.fencing.code.ProjectChecker;
 import dev.fencing.code.Surroundings;
@@ -26,6 +21,7 @@ import dev.fencing.code.mappers.MappedQueries;
 import dev.fencing.code.mappers.MappedRelations;
 import dev.fencing.code.mappers.MapperMethods;
 import dev.fencing.code.mappers.UnseenStatements;
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
@@ -33,7 +29,9 @@ import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.EntryPoint;
 import dev.fencing.rule.FenceChoice;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JobStep;
 import dev.fencing.rule.NamedWrite;
@@ -43,7 +41,9 @@ import dev.fencing.rule.SurveyedJob;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.Explained;
 import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.rule.result.UnmarkedWriters;
 import dev.fencing.rule.survey.DeclaredSteps;
@@ -248,7 +248,9 @@ public final class JavaSources {
         return SharedAllowances.of(
                 texts,
                 texts.stream()
-                        .map(text -> rules.checkEither(text, checker.mapper(text.path(), ParsedSql.ofString(text), Optional.empty(), Notation.SQL)))
+                        .map(text -> rules.checkEither(
+                                text,
+                                checker.mapper(text.path(), ParsedSql.ofString(text), Optional.empty(), Notation.SQL)))
                         .toList());
     }
 
@@ -331,13 +333,13 @@ public final class JavaSources {
 
     /** Tells the analysis in which files {@code spring.jpa.open-in-view} is switched off. */
     public void disableOpenInView(Predicate<String> files) {
-        module.disableOpenInView( files);
+        module.disableOpenInView(files);
     }
 
     /** Tells the analysis what the modules that configure dynamic-datasource call their primary pools. */
     public void configureDynamicPools(List<List<String>> primary) {
         if (!primary.isEmpty()) {
-            module.configureDynamicPools( primary.stream().flatMap(List::stream).toList());
+            module.configureDynamicPools(primary.stream().flatMap(List::stream).toList());
         }
     }
 
@@ -484,7 +486,12 @@ public final class JavaSources {
     }
 
     private static Finding unparsable(String path, SourceParser.Parsed.Unreadable failure) {
-        return Finding.of(Rule.UnparsableSql, new FileRange(path, failure.offset(), failure.offset()), Optional.empty(), "This file cannot be parsed as Java and was not checked: " + failure.why() + ".", Fix.of(failure.fix()));
+        return Finding.of(
+                Rule.UnparsableSql,
+                new FileRange(path, failure.offset(), failure.offset()),
+                Optional.empty(),
+                "This file cannot be parsed as Java and was not checked: " + failure.why() + ".",
+                Fix.of(failure.fix()));
     }
 
     /** Whether a checked file calls a method. */

@@ -1,9 +1,9 @@
 package dev.fencing.source;
 
-import dev.fencing.code.resolve.ClasspathLookup;
 import com.sun.source.util.JavacTask;
 import dev.fencing.code.classpath.ClassPath;
 import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.source.LibraryClasses.CompiledClass;
 import java.io.IOException;
 import java.io.UncheckedIOException;

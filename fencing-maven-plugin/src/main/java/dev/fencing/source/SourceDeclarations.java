@@ -1,9 +1,9 @@
 package dev.fencing.source;
 
-import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.Module;
 import dev.fencing.code.declarations.TableDeclarations;
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;

@@ -124,7 +124,12 @@ class BaselineRunTest extends CheckedFolder {
     }
 
     private List<String> pruned(TestConfig... modules) {
-        BaselineRun.prune(Stream.of(modules).map(TestConfig::build).map(ModuleConfig::alone).toList(), line -> {});
+        BaselineRun.prune(
+                Stream.of(modules)
+                        .map(TestConfig::build)
+                        .map(ModuleConfig::alone)
+                        .toList(),
+                line -> {});
         return entries();
     }
 

@@ -64,7 +64,10 @@ final class BuildProductsTest extends CheckedFolder {
                         "Stock.xml",
                         "mvn clean")
                 .doesNotContain("db/V1__kept", "copied", "notes", "logback");
-        assertThat(UncheckedOutput.warning(config.withControls(Controls.parse(List.of(), List.of("classes"))).build(), report))
+        assertThat(UncheckedOutput.warning(
+                        config.withControls(Controls.parse(List.of(), List.of("classes")))
+                                .build(),
+                        report))
                 .isEmpty();
     }
 

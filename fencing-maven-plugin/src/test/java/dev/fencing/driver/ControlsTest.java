@@ -28,7 +28,8 @@ class ControlsTest extends CheckedFolder {
         write("db/a.sql", STALE + "-- fencing:allow inventory because it once was needed\n" + FENCED);
 
         Report lowered = severities("MissingEpochPredicate:warning").check();
-        Report raised = severities("MissingEpochPredicate:off", "UnusedAllowance=ERROR").check();
+        Report raised =
+                severities("MissingEpochPredicate:off", "UnusedAllowance=ERROR").check();
 
         assertThat(lowered.warnings()).isEqualTo(2);
         assertThat(FailOn.ERROR.fails(lowered)).isFalse();

@@ -78,8 +78,7 @@ class DeclaredWritersTest {
     void declarationsMustAgreeOnTheFence() throws IOException {
         write("java/Ledger.java", "@dev.fencing.annotations.FencedTable class Ledger {}");
 
-        assertThatThrownBy(() -> config().check())
-                .hasMessageContaining("the fence TRANSACTION and once with EPOCH");
+        assertThatThrownBy(() -> config().check()).hasMessageContaining("the fence TRANSACTION and once with EPOCH");
     }
 
     @Test

@@ -49,7 +49,8 @@ final class DialectsTest extends CheckedFolder {
         assertThat(with(drivers, config()).check().coverage().inputs())
                 .extracting(Coverage.Input::line)
                 .containsExactly("db/" + file + "\tanalysed\t" + how);
-        assertThat(with(drivers, config().withDialect("sqlite")).check()
+        assertThat(with(drivers, config().withDialect("sqlite"))
+                        .check()
                         .coverage()
                         .inputs())
                 .extracting(Coverage.Input::reason)

@@ -88,7 +88,10 @@ final class FingerprintsTest {
         Files.writeString(
                 folder.resolve(example.file()),
                 example.text().replace("ONE", value).replace("MORE", more));
-        return TestConfig.in(folder).withTables("inventory:writer_epoch", "").withMigrations(".").check();
+        return TestConfig.in(folder)
+                .withTables("inventory:writer_epoch", "")
+                .withMigrations(".")
+                .check();
     }
 
     private static Case mapper(String file, String body, String fragment) {

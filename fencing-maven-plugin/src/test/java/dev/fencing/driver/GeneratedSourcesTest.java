@@ -73,8 +73,7 @@ final class GeneratedSourcesTest extends MigratedProject {
 
     private Optional<String> warning(TestConfig config) {
         ModuleConfig module = ModuleConfig.alone(config.build());
-        GeneratedSources generated =
-                GeneratedSources.of(module, List.of(folder.resolve(GENERATED)), config.check());
+        GeneratedSources generated = GeneratedSources.of(module, List.of(folder.resolve(GENERATED)), config.check());
         return GeneratedSources.warning(List.of(generated), () -> List.of(module), line -> {});
     }
 }

@@ -219,7 +219,9 @@ final class GuardModeTest extends MigratedProject {
 
     private MigrationRun.Result run(String driver, @Nullable String mode, @Nullable String only) {
         return MigrationRun.of(
-                List.of(new BuildModule(project().build(), () -> drivers(driver))), MigrationOptions.of(mode, only, null), NOW);
+                List.of(new BuildModule(project().build(), () -> drivers(driver))),
+                MigrationOptions.of(mode, only, null),
+                NOW);
     }
 
     private List<String> observed() {

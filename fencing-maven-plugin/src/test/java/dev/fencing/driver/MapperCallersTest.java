@@ -55,7 +55,8 @@ final class MapperCallersTest {
         for (Role role : Role.values()) {
             BuildRun run = BuildRun.of(
                     List.of(
-                            new ModuleConfig("dao", config().withMigrations("dao").build(), "", Set.of(), Set.of(), role),
+                            new ModuleConfig(
+                                    "dao", config().withMigrations("dao").build(), "", Set.of(), Set.of(), role),
                             new ModuleConfig(
                                     "jobs",
                                     config().withMigrations("jobs").build(),

@@ -72,7 +72,8 @@ abstract class MigratedProject extends CheckedFolder {
     }
 
     MigrationRun.Result migrate(String... drivers) {
-        return MigrationRun.of(List.of(new BuildModule(project().build(), () -> drivers(drivers))), MigrationOptions.NONE, NOW);
+        return MigrationRun.of(
+                List.of(new BuildModule(project().build(), () -> drivers(drivers))), MigrationOptions.NONE, NOW);
     }
 
     /** Returns the new files, relative to the resources. */

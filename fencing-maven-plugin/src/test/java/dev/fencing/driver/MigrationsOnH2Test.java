@@ -104,6 +104,7 @@ class MigrationsOnH2Test extends MigratedProject {
     private MigrationRun.Result migrateWithH2InTests() {
         Dependencies libraries = new Dependencies(
                 List.of(new Library("example", "postgresql", false), new Library("example", "h2", true)), List.of());
-        return MigrationRun.of(List.of(new BuildModule(project().build(), () -> libraries)), MigrationOptions.NONE, NOW);
+        return MigrationRun.of(
+                List.of(new BuildModule(project().build(), () -> libraries)), MigrationOptions.NONE, NOW);
     }
 }

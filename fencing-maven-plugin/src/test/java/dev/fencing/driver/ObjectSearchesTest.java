@@ -110,8 +110,7 @@ final class ObjectSearchesTest {
                         + repeat(300, "public void add%d() { all.add(() -> jdbc.update(\"DELETE FROM parcel\")); }")
                         + repeat(2_000, "public void run%d() { all.get(0).run(); }") + "}");
 
-        assertThat(messages(config("app").check()))
-                .anyMatch(each -> each.contains("steps, so any job may trigger"));
+        assertThat(messages(config("app").check())).anyMatch(each -> each.contains("steps, so any job may trigger"));
     }
 
     private static List<String> messages(Report report) {

@@ -26,8 +26,9 @@ class OtherLanguagesTest extends CheckedFolder {
         assertThat(log)
                 .filteredOn(message -> message.level() == Level.WARNING)
                 .extracting(Message::text)
-                .anySatisfy(text ->
-                        assertThat(text).startsWith("In " + config().build().folder()).contains(files));
+                .anySatisfy(text -> assertThat(text)
+                        .startsWith("In " + config().build().folder())
+                        .contains(files));
     }
 
     @Test

@@ -33,7 +33,8 @@ final class PlainScriptMigrationTest extends MigratedProject {
         write("shop/" + RESOURCES + "tables.sql", "CREATE TABLE \"Stock\" (sku INT);");
         List<BuildModule> modules = List.of(
                 new BuildModule(module("bank").build(), () -> drivers("postgresql")),
-                new BuildModule(module("shop").withTables("stock:-:TRANSACTION", "").build(), () -> drivers("postgresql")));
+                new BuildModule(
+                        module("shop").withTables("stock:-:TRANSACTION", "").build(), () -> drivers("postgresql")));
 
         assertThat(MigrationRun.of(modules, MigrationOptions.NONE, NOW).written())
                 .singleElement(PATH)

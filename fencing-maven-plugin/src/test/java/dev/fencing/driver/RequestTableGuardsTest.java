@@ -165,6 +165,8 @@ final class RequestTableGuardsTest extends MigratedProject {
 
     private MigrationRun.Result migrateIn(@Nullable String mode, String driver) {
         return MigrationRun.of(
-                List.of(new BuildModule(project().build(), () -> drivers(driver))), MigrationOptions.of(mode, null, null), NOW);
+                List.of(new BuildModule(project().build(), () -> drivers(driver))),
+                MigrationOptions.of(mode, null, null),
+                NOW);
     }
 }

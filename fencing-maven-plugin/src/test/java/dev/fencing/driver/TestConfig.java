@@ -1,14 +1,12 @@
 package dev.fencing.driver;
 
-import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Project;
+import dev.fencing.report.Report;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import dev.fencing.report.Report;
 
 /** Builds the {@link CheckConfig} of a test. Each method returns a changed copy. */
 public final class TestConfig {
@@ -47,7 +45,25 @@ public final class TestConfig {
 
     /** Starts with a folder without a project, in which only named paths are read. */
     public static TestConfig in(Path folder) {
-        return of(new CheckConfig(folder, folder, "", "", List.of(), List.of(), List.of(), List.of(), Project.none(folder), TableIndexes.none(), "auto", OptionalInt.empty(), "UTF-8", Optional.empty(), true, false, Controls.NONE, FrontEnd.MAVEN));
+        return of(new CheckConfig(
+                folder,
+                folder,
+                "",
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Project.none(folder),
+                TableIndexes.none(),
+                "auto",
+                OptionalInt.empty(),
+                "UTF-8",
+                Optional.empty(),
+                true,
+                false,
+                Controls.NONE,
+                FrontEnd.MAVEN));
     }
 
     public TestConfig withTables(String fenced, String claims) {
@@ -93,7 +109,25 @@ public final class TestConfig {
     }
 
     public CheckConfig build() {
-        return new CheckConfig(base.root(), base.folder(), tables, claimTables, migrations, mappers, sources, usual, project, declaring, dialect, base.release(), base.encoding(), baseline, base.complete(), base.allowEmpty(), controls, base.frontEnd());
+        return new CheckConfig(
+                base.root(),
+                base.folder(),
+                tables,
+                claimTables,
+                migrations,
+                mappers,
+                sources,
+                usual,
+                project,
+                declaring,
+                dialect,
+                base.release(),
+                base.encoding(),
+                baseline,
+                base.complete(),
+                base.allowEmpty(),
+                controls,
+                base.frontEnd());
     }
 
     /** Runs the check. */

@@ -108,9 +108,7 @@ final class UncertainTablesTest {
                         "class Purge { void run(java.sql.Statement sql) throws Exception { sql.execute(\"DELETE FROM "
                                 + written + "\"); } }");
 
-        assertThat(project.config().check().findings())
-                .map(each -> each.rule())
-                .containsExactly(rule);
+        assertThat(project.config().check().findings()).map(each -> each.rule()).containsExactly(rule);
     }
 
     @ParameterizedTest
@@ -120,7 +118,6 @@ final class UncertainTablesTest {
                 .with("~/" + file, "mybatis-plus: [")
                 .with("src/main/java/Wallet.java", "@dev.fencing.annotations.FencedTable class Wallet {}");
 
-        assertThat(project.config().check().coverage().notes())
-                .anyMatch(note -> note.contains(file + " are not read"));
+        assertThat(project.config().check().coverage().notes()).anyMatch(note -> note.contains(file + " are not read"));
     }
 }

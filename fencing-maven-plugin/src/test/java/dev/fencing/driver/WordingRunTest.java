@@ -197,9 +197,8 @@ class WordingRunTest extends CheckedFolder {
     }
 
     private static Finding only(TestConfig config) {
-        List<Finding> findings = config.check().findings().stream()
-                .map(ReportedFinding::finding)
-                .toList();
+        List<Finding> findings =
+                config.check().findings().stream().map(ReportedFinding::finding).toList();
         assertThat(findings).hasSize(1);
         return findings.get(0);
     }

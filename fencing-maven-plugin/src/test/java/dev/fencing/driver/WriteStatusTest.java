@@ -50,8 +50,7 @@ class WriteStatusTest extends CheckedFolder {
                 source
                         + "@FencedWrite int zero(@FencingEpoch long e) { return jdbc.update(\"UPDATE inventory SET n = 0\"); } }");
 
-        assertThat(sources().check().writes())
-                .isEqualTo(Map.of(WriteStatus.BASELINED, 1L, WriteStatus.VIOLATING, 1L));
+        assertThat(sources().check().writes()).isEqualTo(Map.of(WriteStatus.BASELINED, 1L, WriteStatus.VIOLATING, 1L));
     }
 
     @Test

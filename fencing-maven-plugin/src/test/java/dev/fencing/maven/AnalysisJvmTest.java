@@ -1,14 +1,13 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.TestConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.TableIndexes;
+import dev.fencing.driver.TestConfig;
 import dev.fencing.input.file.Glob;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
@@ -72,7 +71,8 @@ final class AnalysisJvmTest {
                         new Project(
                                 folder, List.of(resources), List.of(), List.of(), Map.of("table", "stock"), List.of()),
                         List.of())
-                .withDeclaring(new TableIndexes(List.of(), libraries, TableOptions.parse("stock", ""), List.of())).build());
+                .withDeclaring(new TableIndexes(List.of(), libraries, TableOptions.parse("stock", ""), List.of()))
+                .build());
         ProcessBuilder noisy = command();
         noisy.command().add(1, "-verbose:class");
         Analysis there = start(noisy);
@@ -243,8 +243,10 @@ final class AnalysisJvmTest {
     private Request.Check check(String path) {
         return new Request.Check(
                 "key",
-                List.of(ModuleConfig.alone(
-                        TestConfig.in(folder).withTables("stock", "").withMigrations(path).build())),
+                List.of(ModuleConfig.alone(TestConfig.in(folder)
+                        .withTables("stock", "")
+                        .withMigrations(path)
+                        .build())),
                 FailOn.ERROR);
     }
 

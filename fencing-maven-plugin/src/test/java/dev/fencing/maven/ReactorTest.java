@@ -1,14 +1,13 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.TestConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.DeclaredTables;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.ModuleConfig.Role;
 import dev.fencing.driver.TableIndexes;
+import dev.fencing.driver.TestConfig;
 import dev.fencing.input.file.Project;
 import dev.fencing.process.Analysis;
 import dev.fencing.table.Declarations;

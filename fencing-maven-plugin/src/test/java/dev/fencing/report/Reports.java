@@ -1,9 +1,9 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.SqlText;
@@ -55,7 +55,12 @@ final class Reports {
     }
 
     static Finding finding(Rule rule, String path, int at, String message) {
-        return Finding.of(rule, new FileRange(path, at, at + "UPDATE".length()), Optional.of("inventory"), message, Fix.of("add AND writer_epoch < :epoch"));
+        return Finding.of(
+                rule,
+                new FileRange(path, at, at + "UPDATE".length()),
+                Optional.of("inventory"),
+                message,
+                Fix.of("add AND writer_epoch < :epoch"));
     }
 
     private static StatementDigest digest(String text, int from) {

@@ -1,10 +1,10 @@
 package dev.fencing.source;
 
-import dev.fencing.code.resolve.ClasspathLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.table.TableOptions;
 import java.time.LocalDate;

@@ -1,8 +1,8 @@
 package dev.fencing.source;
 
-import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.time.LocalDate;

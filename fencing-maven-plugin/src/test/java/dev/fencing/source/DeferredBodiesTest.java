@@ -1,6 +1,5 @@
 package dev.fencing.source;
 
-import dev.fencing.rule.check.SqlChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.code.tree.DeferredStatements;
@@ -11,7 +10,6 @@ import dev.fencing.table.TableOptions;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,8 +59,7 @@ final class DeferredBodiesTest {
         Declarations tables = TableOptions.parse("goods", "");
         LocalDate today = LocalDate.of(2026, 1, 1);
 
-        assertThat(SourceCheck.of(sources, tables, today)
-                        .findings())
+        assertThat(SourceCheck.of(sources, tables, today).findings())
                 .filteredOn(each -> each.path().equals("A.java"))
                 .singleElement()
                 .satisfies(each -> {

@@ -47,12 +47,16 @@ public final class FollowedLinks {
 
     private static boolean isNeeded(Finding finding, Set<String> used) {
         return !isFollowed(finding)
-                || !Collections.disjoint(finding.evidence().indirection().orElseThrow().links(), used);
+                || !Collections.disjoint(
+                        finding.evidence().indirection().orElseThrow().links(), used);
     }
 
     /** Whether a finding is not shown, because the writes behind it are. */
     private static boolean isFollowed(Finding finding) {
-        return finding.evidence().indirection().filter(Indirection.FollowedLink.class::isInstance).isPresent();
+        return finding.evidence()
+                .indirection()
+                .filter(Indirection.FollowedLink.class::isInstance)
+                .isPresent();
     }
 
     /** Returns how each indirect write of a finding reaches its table. */
@@ -60,6 +64,7 @@ public final class FollowedLinks {
         return finding.evidence()
                 .paths()
                 .map(paths -> paths.writes().stream().flatMap(write -> write.indirection().stream()))
-                .orElseGet(() -> finding.evidence().indirection().filter(Indirection.IndirectWrite.class::isInstance).stream());
+                .orElseGet(() ->
+                        finding.evidence().indirection().filter(Indirection.IndirectWrite.class::isInstance).stream());
     }
 }

@@ -23,8 +23,8 @@ public final class LegacyFingerprints {
     private LegacyFingerprints() {}
 
     public static String of(Fingerprint current) {
-Finding finding = current.finding();
-return hash(rule(finding), finding.table().orElse(""), statement(finding, current.text()));
+        Finding finding = current.finding();
+        return hash(rule(finding), finding.table().orElse(""), statement(finding, current.text()));
     }
 
     /** Returns every fingerprint, with its rule, under which version 1 may have recorded a finding. */

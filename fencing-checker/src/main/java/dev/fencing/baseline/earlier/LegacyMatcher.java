@@ -1,13 +1,12 @@
 package dev.fencing.baseline.earlier;
 
+import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.Fingerprint;
-import dev.fencing.baseline.earlier.EarlierFindings;
+import dev.fencing.baseline.Fingerprints;
+import dev.fencing.baseline.JavaTokens;
 import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.PathIdentity;
-import dev.fencing.baseline.Baseline;
-import dev.fencing.baseline.JavaTokens;
 import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
@@ -109,7 +108,8 @@ public final class LegacyMatcher {
         findings.forEach(this::takeOwn);
         List<PathIdentity> identities = findings.stream()
                 .map(Fingerprint::finding)
-                .flatMap(finding -> finding.evidence().paths().stream().flatMap(paths -> PathIdentity.of(finding, paths).stream()))
+                .flatMap(finding ->
+                        finding.evidence().paths().stream().flatMap(paths -> PathIdentity.of(finding, paths).stream()))
                 .toList();
         for (PathIdentity each : identities) {
             each.write().indirection().ifPresent(how -> how.setUps().forEach(this::isListed));
@@ -132,7 +132,8 @@ public final class LegacyMatcher {
     public void keepUnless(Predicate<BaselineEntry> checked) {
         Set<BaselineEntry> exact = new HashSet<>();
         accepted.forEach((finding, entries) -> {
-            if (!view.mayLackJobs() || finding.identity().code().flatMap(CodeSummary::jobs).isEmpty()) {
+            if (!view.mayLackJobs()
+                    || finding.identity().code().flatMap(CodeSummary::jobs).isEmpty()) {
                 exact.addAll(entries);
             }
         });
@@ -177,7 +178,8 @@ public final class LegacyMatcher {
                 .or(() -> takeAsUnverifiable(fingerprint))
                 .or(() -> finding.evidence().paths().isEmpty()
                                 && finding.identity().statement().isPresent()
-                                && wasMisread(finding, finding.identity().statement().get(), fingerprint.text())
+                                && wasMisread(
+                                        finding, finding.identity().statement().get(), fingerprint.text())
                         ? takeByLine(
                                 names.apply(finding.path()),
                                 List.of(finding.rule(), Rule.MissingEpochPredicate, Rule.UnverifiableWrite),
@@ -190,7 +192,8 @@ public final class LegacyMatcher {
             accepted.put(finding, List.of(entry.get()));
             listedPlaces.put(place(finding), entry.get());
             // The entry of a foreign key stands for all writes through it, including later ones.
-            finding.evidence().indirection()
+            finding.evidence()
+                    .indirection()
                     .filter(Indirection.FollowedLink.class::isInstance)
                     .ifPresent(any -> kept.add(entry.get()));
         }
@@ -215,7 +218,10 @@ public final class LegacyMatcher {
     private Optional<BaselineEntry> takeAsUnverifiable(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
         boolean mayBeListed = finding.evidence().paths().isEmpty()
-                && finding.identity().statement().filter(sql -> sql.text().contains("{h-")).isPresent();
+                && finding.identity()
+                        .statement()
+                        .filter(sql -> sql.text().contains("{h-"))
+                        .isPresent();
         return mayBeListed
                 ? take(new Fingerprints(finding.path(), fingerprint.text()).of(finding.as(Rule.UnverifiableWrite)))
                 : Optional.empty();

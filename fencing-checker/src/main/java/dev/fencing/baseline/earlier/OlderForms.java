@@ -18,19 +18,26 @@ public final class OlderForms {
         return Stream.concat(occurrence.former().stream(), coarse(occurrence).stream());
     }
 
-    /** Returns the occurrence of 0.8.0, which had one for a job's changes and saves of an entity, and one for its deletes. */
+    /**
+     * Returns the occurrence of 0.8.0, which had one for a job's changes and saves of an entity, and one for its
+     * deletes.
+     */
     public static Optional<Occurrence> coarse(Occurrence write) {
         if (!write.entry().owner().isJob()) {
             return Optional.empty();
         }
         return coarseOperation(write)
                 .map(operation -> EntityEntries.ofJob(
-                        write, EntryHashes.of(write.entry().table(), operation), operation + " of an entity", List.of()));
+                        write,
+                        EntryHashes.of(write.entry().table(), operation),
+                        operation + " of an entity",
+                        List.of()));
     }
 
     /** Returns the fingerprint of that occurrence, also for a write whose job is out of view. */
     public static Optional<String> coarseFingerprint(Occurrence write) {
-        return coarseOperation(write).map(operation -> EntryHashes.of(write.entry().table(), operation));
+        return coarseOperation(write)
+                .map(operation -> EntryHashes.of(write.entry().table(), operation));
     }
 
     private static Optional<String> coarseOperation(Occurrence write) {

@@ -1,18 +1,14 @@
 package dev.fencing.baseline.earlier;
 
-import dev.fencing.baseline.EntryHashes;
-import dev.fencing.baseline.match.Occurrences;
-import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.baseline.earlier.EarlierFindings;
-import dev.fencing.baseline.Occurrence;
-import dev.fencing.baseline.match.Pairing;
 import dev.fencing.baseline.Baseline;
-import dev.fencing.baseline.SourceView;
-import dev.fencing.rule.EarlierReports;
+import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineEntry.Owner;
+import dev.fencing.baseline.EntryHashes;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.SourceView;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +46,8 @@ public final class Reclassified {
     private final Map<BaselineEntry.Write, Set<Occurrence.Position>> accepted = new HashMap<>();
 
     /** @param unused tells how many of an entry's counts no other finding has taken */
-    public Reclassified(Baseline baseline, ToIntFunction<BaselineEntry> unused, RecordedNames recorded, SourceView view) {
+    public Reclassified(
+            Baseline baseline, ToIntFunction<BaselineEntry> unused, RecordedNames recorded, SourceView view) {
         this.recorded = recorded;
         this.view = view;
         this.byWrite = Stream.concat(ofRule(baseline, Rule.UnverifiableWrite), ofRule(baseline, Rule.UnfencedWrite))
@@ -68,12 +65,8 @@ public final class Reclassified {
 
     /** Returns the entries that accept an occurrence. Each can accept several. */
     public List<BaselineEntry> entries(Occurrence found) {
-        
-        return Stream.of(
-                        ofStatement(found),
-                        ofOtherClaimRule(found),
-                        ofOtherReading(found),
-                        ofReports(found))
+
+        return Stream.of(ofStatement(found), ofOtherClaimRule(found), ofOtherReading(found), ofReports(found))
                 .flatMap(each -> each)
                 .toList();
     }
@@ -99,8 +92,8 @@ public final class Reclassified {
         EarlierFindings.of(finding).forEach(each -> rules.add(each.rule().id()));
         List<String> fingerprints = new ArrayList<>(List.of(today.fingerprint()));
         // A further entry, as for a partner of the statement, has a fingerprint of its own.
-        List<String> former = recorded.fingerprints(finding.table().orElse(""), finding)
-                .toList();
+        List<String> former =
+                recorded.fingerprints(finding.table().orElse(""), finding).toList();
         if (former.contains(today.fingerprint())) {
             fingerprints.addAll(former);
         }
@@ -238,7 +231,8 @@ public final class Reclassified {
             return isIn(entry, maker.member());
         }
         return maker.at()
-                        .identity().code()
+                        .identity()
+                        .code()
                         .filter(code -> entry.fingerprint().equals(EntryHashes.of("", code.hash())))
                         .isPresent()
                 && (isIn(entry, maker.member())

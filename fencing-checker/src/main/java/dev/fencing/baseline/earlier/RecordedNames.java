@@ -28,7 +28,8 @@ public final class RecordedNames {
 
     public RecordedNames(Baseline baseline, SourceView view) {
         this.recorded = baseline.entries().stream().map(BaselineEntry::table).collect(Collectors.toSet());
-        this.fingerprints = baseline.entries().stream().map(BaselineEntry::fingerprint).collect(Collectors.toSet());
+        this.fingerprints =
+                baseline.entries().stream().map(BaselineEntry::fingerprint).collect(Collectors.toSet());
         this.view = view;
     }
 
@@ -48,7 +49,8 @@ public final class RecordedNames {
 
     private static String earlierHash(Finding at, Finding former) {
         String sql = former.identity().statement().orElseThrow().hash();
-        CodeSummary code = at.identity().code().filter(each -> !each.hash().isEmpty()).orElse(null);
+        CodeSummary code =
+                at.identity().code().filter(each -> !each.hash().isEmpty()).orElse(null);
         if (code == null) {
             return StatementDigest.of(Stream.of(former.rule().id(), at.table().orElse(""), sql))
                     .hash();

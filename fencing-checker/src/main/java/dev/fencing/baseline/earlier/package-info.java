@@ -1,6 +1,6 @@
 /**
- * Matches the entries that earlier releases wrote, so that their baselines go on accepting the same writes. Nothing here
- * runs without a baseline, apart from {@link FollowedLinks}, and {@link LegacyFingerprints} for SARIF.
+ * Matches the entries that earlier releases wrote, so that their baselines go on accepting the same writes. Nothing
+ * here runs without a baseline, apart from {@link FollowedLinks}, and {@link LegacyFingerprints} for SARIF.
  *
  * <p>The other packages named {@code earlier} tell what those releases made of today's code: {@code rule.earlier} and
  * {@code input.earlier} for SQL, and {@code code.checks.earlier} for Java.

@@ -1,19 +1,16 @@
 package dev.fencing.baseline.match;
 
-import dev.fencing.baseline.earlier.OlderForms;
-import dev.fencing.baseline.earlier.RecordedNames;
-import dev.fencing.baseline.match.Occurrences;
+import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.EntityEntries;
 import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.PathIdentity;
-import dev.fencing.baseline.match.Pairing;
-import dev.fencing.baseline.Baseline;
-import dev.fencing.baseline.EntityEntries;
-import dev.fencing.baseline.match.OutOfView;
 import dev.fencing.baseline.SourceView;
-import dev.fencing.baseline.earlier.Reclassified;
 import dev.fencing.baseline.earlier.LegacyMatcher;
+import dev.fencing.baseline.earlier.OlderForms;
+import dev.fencing.baseline.earlier.Reclassified;
+import dev.fencing.baseline.earlier.RecordedNames;
 import dev.fencing.baseline.match.Pairing.Pair;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
@@ -145,7 +142,8 @@ public final class BaselineMatcher {
     }
 
     private void inherit(Occurrence occurrence) {
-        OlderForms.of(occurrence).forEach(former -> pairing.entry(former).ifPresent(entry -> {
+        OlderForms.of(occurrence)
+                .forEach(former -> pairing.entry(former).ifPresent(entry -> {
                     formers.add(former.id());
                     inherited.merge(
                             occurrence.id(),
@@ -164,7 +162,8 @@ public final class BaselineMatcher {
 
     private Optional<BaselineEntry> entry(Occurrence occurrence) {
         return pairing.entry(occurrence)
-                .or(() -> OlderForms.of(occurrence).flatMap(each -> pairing.entry(each).stream())
+                .or(() -> OlderForms.of(occurrence)
+                        .flatMap(each -> pairing.entry(each).stream())
                         .findFirst())
                 .or(() -> Optional.ofNullable(ofReclassified.get(occurrence.id())));
     }
@@ -240,7 +239,8 @@ public final class BaselineMatcher {
      * foreign keys and triggers, of which {@code failing} holds the unaccepted ones.
      */
     public boolean isAcceptedElsewhere(Finding finding, Set<String> failing) {
-        List<Optional<Indirection>> writes = finding.evidence().paths()
+        List<Optional<Indirection>> writes = finding.evidence()
+                .paths()
                 .map(paths -> open.containsKey(finding)
                         ? open(finding).stream()
                                 .flatMap(each -> each.path().stream())
@@ -362,7 +362,8 @@ public final class BaselineMatcher {
                     && pair.occurrence()
                             .finding()
                             .finding()
-                            .identity().code()
+                            .identity()
+                            .code()
                             .flatMap(CodeSummary::jobs)
                             .isPresent();
         };

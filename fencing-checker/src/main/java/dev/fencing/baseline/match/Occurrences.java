@@ -1,40 +1,30 @@
 package dev.fencing.baseline.match;
 
-import dev.fencing.baseline.earlier.RecordedNames;
-import dev.fencing.baseline.EntryHashes;
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.baseline.Fingerprints;
-import dev.fencing.baseline.Fingerprint;
-import dev.fencing.baseline.Occurrence;
-import dev.fencing.baseline.PathIdentity;
-import dev.fencing.baseline.Baseline;
-import dev.fencing.baseline.EntityEntries;
-import dev.fencing.baseline.Migrations;
-import dev.fencing.baseline.SourceView;
-import dev.fencing.baseline.earlier.EarlierFindings;
 import dev.fencing.baseline.BaselineEntry.Owner;
+import dev.fencing.baseline.EntityEntries;
+import dev.fencing.baseline.EntryHashes;
+import dev.fencing.baseline.Fingerprint;
+import dev.fencing.baseline.Fingerprints;
+import dev.fencing.baseline.Migrations;
+import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.Occurrence.Position;
+import dev.fencing.baseline.PathIdentity;
+import dev.fencing.baseline.earlier.RecordedNames;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CallPaths.Place;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Interleaving;
 import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.EntityName;
-import dev.fencing.table.TableName;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Divides findings into {@linkplain Occurrence occurrences}, and computes their fingerprints. */
@@ -52,13 +42,14 @@ public final class Occurrences {
 
     /** @param names converts the paths of findings to those of the baseline */
     Occurrences(UnaryOperator<String> names, RecordedNames recorded) {
-this.names = names;
-this.recorded = recorded;
+        this.names = names;
+        this.recorded = recorded;
     }
 
     Stream<Occurrence> of(Fingerprint fingerprint) {
         Finding finding = fingerprint.finding();
-        return finding.evidence().paths()
+        return finding.evidence()
+                .paths()
                 .map(paths -> PathIdentity.of(finding, paths).stream().flatMap(each -> ofPath(fingerprint, each)))
                 .orElseGet(() -> ofFinding(fingerprint).flatMap(this::withPartners));
     }
@@ -72,8 +63,7 @@ this.recorded = recorded;
         Optional<Interleaving> order = own.finding().finding().evidence().order();
         if (order.isEmpty()
                 || !entry.owner().isOfFinding()
-                || (recorded.has(entry.fingerprint())
-                        && !recorded.has(EntryHashes.of(entry.fingerprint(), "")))) {
+                || (recorded.has(entry.fingerprint()) && !recorded.has(EntryHashes.of(entry.fingerprint(), "")))) {
             return Stream.of(own);
         }
         return Stream.concat(
@@ -181,7 +171,11 @@ this.recorded = recorded;
         return (elsewhere.isEmpty() ? List.of(write.write()) : elsewhere)
                 .stream()
                         .map(each -> each.isCompiled()
-                                ? new Statement(EntryHashes.of(recorded.table(write.table()), each.member()), each.member(), "", 0)
+                                ? new Statement(
+                                        EntryHashes.of(recorded.table(write.table()), each.member()),
+                                        each.member(),
+                                        "",
+                                        0)
                                 : statement(
                                         write.table(),
                                         each.at(),
@@ -193,8 +187,10 @@ this.recorded = recorded;
 
     /** @param otherwise the hash of version 2, which depends on no name outside Java and Kotlin */
     private Statement statement(String table, Finding at, CharSequence source, Supplier<String> otherwise) {
-        Optional<CodeSummary> code = at.identity().code().filter(each -> !each.hash().isEmpty());
-        String today = EntryHashes.of(recorded.table(table), code.map(CodeSummary::hash).orElseGet(otherwise));
+        Optional<CodeSummary> code =
+                at.identity().code().filter(each -> !each.hash().isEmpty());
+        String today = EntryHashes.of(
+                recorded.table(table), code.map(CodeSummary::hash).orElseGet(otherwise));
         return new Statement(
                 recorded.fingerprints(table, at).findFirst().orElse(today),
                 code.map(CodeSummary::sql)

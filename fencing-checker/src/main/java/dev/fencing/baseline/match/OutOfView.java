@@ -1,12 +1,11 @@
 package dev.fencing.baseline.match;
 
-import dev.fencing.baseline.earlier.OlderForms;
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.baseline.Occurrence;
-import dev.fencing.baseline.EntityEntries;
-import dev.fencing.baseline.SourceView;
-import dev.fencing.baseline.match.Pairing;
 import dev.fencing.baseline.BaselineEntry.Owner;
+import dev.fencing.baseline.EntityEntries;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.earlier.OlderForms;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -81,7 +79,8 @@ final class OutOfView {
 
     private Stream<BaselineEntry> ofEntity(Occurrence found) {
         String writer = found.inPlace().entry().owner().writer();
-        return Stream.concat(EntityEntries.possibleFingerprints(found), OlderForms.coarseFingerprint(found).stream()).distinct()
+        return Stream.concat(EntityEntries.possibleFingerprints(found), OlderForms.coarseFingerprint(found).stream())
+                .distinct()
                 .flatMap(fingerprint -> pairing.entries(BaselineEntry.Identity.ofJobs(fingerprint)))
                 .filter(each -> view.isOneModule()
                         // javac may not see where a saved object is made, or that a method was extracted.
@@ -96,8 +95,11 @@ final class OutOfView {
     private Stream<BaselineEntry> ofStatementWithoutRunner(Occurrence found) {
         BaselineEntry own = found.entry();
         Finding finding = found.finding().finding();
-        boolean needsRunner =
-                finding.identity().code().isEmpty() || finding.evidence().indirection().filter(Indirection.WithoutRunner.class::isInstance).isPresent();
+        boolean needsRunner = finding.identity().code().isEmpty()
+                || finding.evidence()
+                        .indirection()
+                        .filter(Indirection.WithoutRunner.class::isInstance)
+                        .isPresent();
         return own.owner().isOfFinding() && finding.rule() == Rule.UnfencedWrite && needsRunner
                 ? pairing.entries(BaselineEntry.Identity.ofJobs(own.fingerprint()))
                         .filter(each -> each.owner().source().equals(own.owner().source())

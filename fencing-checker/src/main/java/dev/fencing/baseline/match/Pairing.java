@@ -1,14 +1,13 @@
 package dev.fencing.baseline.match;
 
-import dev.fencing.baseline.earlier.OlderForms;
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.baseline.Occurrence;
-import dev.fencing.baseline.EntityEntries;
-import dev.fencing.baseline.Migrations;
-import dev.fencing.baseline.SourceView;
-import dev.fencing.baseline.match.RenamedJobs;
 import dev.fencing.baseline.BaselineEntry.Caller;
 import dev.fencing.baseline.BaselineEntry.Identity;
+import dev.fencing.baseline.EntityEntries;
+import dev.fencing.baseline.Migrations;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.earlier.OlderForms;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -1,13 +1,11 @@
 package dev.fencing.baseline.match;
 
-import dev.fencing.baseline.earlier.OlderForms;
-import dev.fencing.baseline.EntryHashes;
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.baseline.Occurrence;
-import dev.fencing.baseline.EntityEntries;
-import dev.fencing.baseline.SourceView;
-import dev.fencing.baseline.match.Occurrences;
 import dev.fencing.baseline.BaselineEntry.Caller;
+import dev.fencing.baseline.EntryHashes;
+import dev.fencing.baseline.Occurrence;
+import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.earlier.OlderForms;
 import dev.fencing.rule.CallPaths;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,4 @@
-/**
- * Matches the findings of a run with the entries of a baseline. Start reading at {@link BaselineMatcher}.
- */
+/** Matches the findings of a run with the entries of a baseline. Start reading at {@link BaselineMatcher}. */
 @NullMarked
 package dev.fencing.baseline.match;
 

@@ -1,7 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
@@ -16,6 +14,7 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.View;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.Callee;
@@ -30,7 +29,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reports the annotations that look like protection, but give none. */
-record DeclarationCheck(ProgramIndex module, Declarations declarations,  MethodSummaries summaries, MethodWrites writes) {
+record DeclarationCheck(
+        ProgramIndex module, Declarations declarations, MethodSummaries summaries, MethodWrites writes) {
 
     void check(SourceFile file, List<MethodState> bodies, FileFindings findings) {
         for (MethodState body : bodies) {

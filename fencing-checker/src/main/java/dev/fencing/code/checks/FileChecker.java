@@ -81,8 +81,10 @@ public record FileChecker(
         // The rules may have used up the budget of further members.
         List<MethodState> bodies = bodiesWithinBudget(evaluated);
         checkWholeFile(context, bodies);
-        MethodWrites writes = new MethodWrites(new DeclaredSql(program.module(), program.mapperSql()), program.summaries());
-        new DeclarationCheck(program.module(), program.declarations(), program.summaries(), writes).check(file, bodies, findings);
+        MethodWrites writes =
+                new MethodWrites(new DeclaredSql(program.module(), program.mapperSql()), program.summaries());
+        new DeclarationCheck(program.module(), program.declarations(), program.summaries(), writes)
+                .check(file, bodies, findings);
         new LostEditCheck(program.orm(), program.summaries(), writes, findings).check(file, bodies);
         checkClaimTables(file, bodies, sql, findings);
         evaluated.forEach(new BudgetCheck(program.demand(), findings)::check);

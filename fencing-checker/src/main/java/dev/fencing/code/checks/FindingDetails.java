@@ -12,7 +12,6 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.result.Results;
 import java.util.Optional;
@@ -44,8 +43,7 @@ public record FindingDetails(
 
     /** Adds what a stored baseline may have recorded in the place of a finding. */
     private Finding withEarlier(Finding finding, SourceFile file) {
-        if (program.declarations().claims().isEmpty()
-                && !EarlierPlaces.hasMoved(finding)) {
+        if (program.declarations().claims().isEmpty() && !EarlierPlaces.hasMoved(finding)) {
             return finding;
         }
         return files.codeAt(finding, file)
@@ -65,7 +63,8 @@ public record FindingDetails(
             return finding;
         }
         Member member = code.get().member();
-        CodeSummary summary = finding.identity().code().orElseThrow().calling(jobStarts.bypassedAt(member, finding.start()));
+        CodeSummary summary =
+                finding.identity().code().orElseThrow().calling(jobStarts.bypassedAt(member, finding.start()));
         // A baseline accepts a finding about a table or an epoch only for the jobs that run its code today.
         Optional<String> table = finding.table();
         if (table.isEmpty() && finding.rule() == Rule.EpochNotFromClaim) {

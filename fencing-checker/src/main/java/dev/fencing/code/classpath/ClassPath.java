@@ -1,7 +1,7 @@
 package dev.fencing.code.classpath;
 
-import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.code.resolve.CompiledPackage;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;

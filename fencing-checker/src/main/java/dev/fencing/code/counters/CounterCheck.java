@@ -1,7 +1,5 @@
 package dev.fencing.code.counters;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.counters.EpochSources.Counter;
@@ -18,7 +16,9 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.EntryPoint;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.table.Declarations;
@@ -124,8 +124,16 @@ public final class CounterCheck {
                 .filter(rows -> rows.isBound() && rows.counter().isEmpty() && !rows.isOfOneJob())
                 .filter(rows -> !Suppressions.cover(graph.annotations(rows.member()), Rule.IncomparableEpochs))
                 .map(
-                        rows -> Finding.of(Rule.IncomparableEpochs, new FileRange(rows.member().in().file().path(), rows.start().span().start(), rows.start().span().end()), Optional.of(table.name().toString()), "These rows of " + table.name()
-                                        + " do not say which counter their epochs come from, so every use of them throws.", Fix.of(
+                        rows -> Finding.of(
+                                Rule.IncomparableEpochs,
+                                new FileRange(
+                                        rows.member().in().file().path(),
+                                        rows.start().span().start(),
+                                        rows.start().span().end()),
+                                Optional.of(table.name().toString()),
+                                "These rows of " + table.name()
+                                        + " do not say which counter their epochs come from, so every use of them throws.",
+                                Fix.of(
                                         "Add .sharedCounter(\"job_epoch\"), with the counter of the claims. If each row belongs to one job, add .ofOneJob() instead.")));
     }
 
@@ -154,9 +162,14 @@ public final class CounterCheck {
                 .map(Annotation::span)
                 .findFirst()
                 .orElse(first.method().span());
-        return Optional.of(Finding.of(Rule.IncomparableEpochs, new FileRange(first.in().file().path(), at.start(), at.end()), Optional.of(table.name().toString()), "The fenced table " + table.name()
+        return Optional.of(Finding.of(
+                Rule.IncomparableEpochs,
+                new FileRange(first.in().file().path(), at.start(), at.end()),
+                Optional.of(table.name().toString()),
+                "The fenced table " + table.name()
                         + " is written with epochs of different counters, so a row can refuse a healthy job and accept a stale one: "
-                        + describe(found) + ".", Fix.of(suitsTransaction(writers, found) ? changeFence(table) : shareCounter(counters))));
+                        + describe(found) + ".",
+                Fix.of(suitsTransaction(writers, found) ? changeFence(table) : shareCounter(counters))));
     }
 
     /** Whether several Spring jobs write the table on their own pool. One job with a key suits the predicate. */

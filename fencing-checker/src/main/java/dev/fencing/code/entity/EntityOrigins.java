@@ -1,6 +1,5 @@
 package dev.fencing.code.entity;
 
-import dev.fencing.code.mapping.FencedEntities;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
@@ -8,6 +7,7 @@ import dev.fencing.code.entity.Change.Origin;
 import dev.fencing.code.entity.Change.Source;
 import dev.fencing.code.execution.EntryPoints;
 import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.mapping.FencedEntities;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
@@ -34,9 +34,9 @@ public final class EntityOrigins {
     private final Fixpoint<Passed, Boolean> loaded = new Fixpoint<>(this::isLoaded);
 
     EntityOrigins(CallGraph graph, FencedEntities entities, boolean withCopies) {
-this.graph = graph;
-this.entities = entities;
-this.types = new EntityTypes(graph, entities);
+        this.graph = graph;
+        this.entities = entities;
+        this.types = new EntityTypes(graph, entities);
         this.withCopies = withCopies;
     }
 

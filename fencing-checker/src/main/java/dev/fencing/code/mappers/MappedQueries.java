@@ -1,6 +1,5 @@
 package dev.fencing.code.mappers;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.code.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -8,6 +7,7 @@ import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.SqlSource;
@@ -29,8 +29,7 @@ public final class MappedQueries {
     private final Set<String> known;
 
     public MappedQueries(ProgramIndex module, Declarations declarations, SqlChecker sql, LocalDate today) {
-        this.queries = EntityQueries.of(
-                Entities.of(module), declarations, IndirectWrites.NONE, sql, today);
+        this.queries = EntityQueries.of(Entities.of(module), declarations, IndirectWrites.NONE, sql, today);
         this.known = Entities.of(module).all().stream()
                 .map(entity -> TableName.of(entity.name()).name())
                 .collect(Collectors.toUnmodifiableSet());

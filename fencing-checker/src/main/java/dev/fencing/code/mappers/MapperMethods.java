@@ -1,6 +1,5 @@
 package dev.fencing.code.mappers;
 
-import dev.fencing.rule.Bindings;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.BoundTickets;
 import dev.fencing.code.execution.Contexts;
@@ -19,8 +18,8 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.Provenance;
+import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.fencing.code.paths;
 
-import dev.fencing.code.execution.Beans;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.execution.Bean;
 import dev.fencing.code.execution.BeanSelection;
 import dev.fencing.code.execution.BeanSelection.Selected;
+import dev.fencing.code.execution.Beans;
 import dev.fencing.code.execution.InjectionPoint;
 import dev.fencing.code.library.DataSources;
 import dev.fencing.code.resolve.Member;

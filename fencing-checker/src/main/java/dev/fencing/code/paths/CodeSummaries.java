@@ -89,7 +89,8 @@ public final class CodeSummaries {
         Span at = new Span(finding.start(), finding.end());
         String origin = finding.identity().code().map(CodeSummary::epochOrigin).orElse("");
         return member(file, at.start())
-                .map(member -> of(member, at, finding.identity().statement().stream().toList(), List.of(), false))
+                .map(member ->
+                        of(member, at, finding.identity().statement().stream().toList(), List.of(), false))
                 .map(summary -> finding.in(summary.ofEpoch(origin)))
                 .orElse(finding);
     }

@@ -1,12 +1,12 @@
 package dev.fencing.code.paths;
 
-import dev.fencing.code.execution.Beans;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.execution.BeanMethods;
 import dev.fencing.code.execution.BeanSelection;
 import dev.fencing.code.execution.BeanSelection.Selected;
+import dev.fencing.code.execution.Beans;
 import dev.fencing.code.execution.Components;
 import dev.fencing.code.execution.InjectionPoint;
 import dev.fencing.code.execution.ProxyTracer;

@@ -136,7 +136,8 @@ public final class StoredStatements {
             withoutRunner.add(new Key(member, write));
         }
         for (Mention call : calls) {
-            Indirection how = Indirection.IndirectWrite.ofStored(place(member, write), write.sql(), write.indirection(), allowed);
+            Indirection how =
+                    Indirection.IndirectWrite.ofStored(place(member, write), write.sql(), write.indirection(), allowed);
             boolean onJobConnection = write.reach().onJobConnection() && runners.usesJobPool();
             carry(call, new Reach(table, onJobConnection, write.reach().managed()), Optional.of(how), List.of());
         }

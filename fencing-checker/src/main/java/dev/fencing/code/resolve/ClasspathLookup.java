@@ -6,9 +6,7 @@ import dev.fencing.code.value.Callee;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Looks up classes that have no source.
- */
+/** Looks up classes that have no source. */
 public interface ClasspathLookup {
 
     /** Returns a lookup that finds no classes. */

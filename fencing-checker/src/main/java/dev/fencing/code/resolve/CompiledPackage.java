@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * What the constant pools of the compiled classes in a package and its subpackages show, without their code.
- */
+/** What the constant pools of the compiled classes in a package and its subpackages show, without their code. */
 public interface CompiledPackage {
     /** How the descriptor of one of Fencing's annotations begins. */
     String ANNOTATIONS = "Ldev/fencing/annotations/";

@@ -1,16 +1,15 @@
 package dev.fencing.code.state;
 
-import dev.fencing.rule.EarlierReports;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.rule.FaultKind;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.text.TextExpression;
 import java.util.Optional;
@@ -71,19 +70,16 @@ public record Problem(
     /** Returns a copy that the baseline's entries for any one of these earlier reports accept. */
     public Problem replacing(Stream<CallPaths.Write> reports) {
         return new Problem(
-                rule,
-                at,
-                table,
-                message,
-                remedy,
-                query,
-                fixKind,
-                faultKind,
-                EarlierReports.AnyPlace.of(reports));
+                rule, at, table, message, remedy, query, fixKind, faultKind, EarlierReports.AnyPlace.of(reports));
     }
 
     public Finding in(SourceFile file) {
-        return Finding.of(rule, new FileRange(file.path(), at.start(), at.end()), table, message, remedy.map(Fix::of).orElse(Fix.NONE))
+        return Finding.of(
+                        rule,
+                        new FileRange(file.path(), at.start(), at.end()),
+                        table,
+                        message,
+                        remedy.map(Fix::of).orElse(Fix.NONE))
                 .fixedBy(fixKind)
                 .ofKind(faultKind)
                 .replacing(earlier);

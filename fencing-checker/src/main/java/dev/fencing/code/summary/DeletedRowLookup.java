@@ -1,7 +1,7 @@
 package dev.fencing.code.summary;
 
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.budget.Budget;
+import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.EmptyRows;
 import dev.fencing.code.resolve.Member;
@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  *
  * <p>{@link RowOfStatement} reads the equalities from the SQL, and {@link RowOfCall} puts the Java values into them.
  */
-record DeletedRowLookup(CallGraph graph, MethodSummaries summaries, RowOfCall rows, MethodState body) implements DeletedRows {
+record DeletedRowLookup(CallGraph graph, MethodSummaries summaries, RowOfCall rows, MethodState body)
+        implements DeletedRows {
 
     /** What an expression is if the row exists. */
     private enum Value {
@@ -76,8 +77,7 @@ record DeletedRowLookup(CallGraph graph, MethodSummaries summaries, RowOfCall ro
             return Optional.empty();
         }
         // With state = 'open', it would miss exactly the rows that the successor has closed.
-        Optional<Set<String>> assigned =
-                summaries.assignedByJobs(found.row().table());
+        Optional<Set<String>> assigned = summaries.assignedByJobs(found.row().table());
         if (assigned.isEmpty()
                 || !Collections.disjoint(assigned.get(), found.row().key().keySet())) {
             return Optional.empty();
@@ -157,8 +157,8 @@ record DeletedRowLookup(CallGraph graph, MethodSummaries summaries, RowOfCall ro
             return rows.target(caller, call)
                     .filter(helper -> !callers.contains(helper))
                     .flatMap(helper -> result(helper, callers)
-                            .map(found -> new Found(
-                                    found.row().at(caller, call, graph.body(helper)), call, found.value())));
+                            .map(found ->
+                                    new Found(found.row().at(caller, call, graph.body(helper)), call, found.value())));
         } else if (call.name().equals("equals")
                 && call.arguments().size() == 1
                 && SourceText.compact(body.file(), caller.receiver(call).span()).equals("Boolean.TRUE")) {
@@ -180,7 +180,8 @@ record DeletedRowLookup(CallGraph graph, MethodSummaries summaries, RowOfCall ro
         return RowOfCall.only(graph.body(helper).syntax().results(helper.method()))
                 .flatMap(result -> summaries
                         .body(graph.module().methods().callee(helper))
-                        .flatMap(callee -> new DeletedRowLookup(graph, summaries, rows, callee).evaluate(result, active)));
+                        .flatMap(callee ->
+                                new DeletedRowLookup(graph, summaries, rows, callee).evaluate(result, active)));
     }
 
     private static Value withRow(NoRow without) {

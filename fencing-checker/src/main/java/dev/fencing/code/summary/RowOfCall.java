@@ -65,13 +65,12 @@ public final class RowOfCall {
 
     private final CallGraph graph;
     private final MethodSummaries summaries;
-    private final Function<Callee;
-    private final List<SqlUse>> declared;
+    private final Function<Callee, List<SqlUse>> declared;
 
     public RowOfCall(CallGraph graph, MethodSummaries summaries, Function<Callee, List<SqlUse>> declared) {
         this.graph = graph;
         this.summaries = summaries;
-        this.Function<Callee = Function<Callee;
+
         this.declared = declared;
     }
 

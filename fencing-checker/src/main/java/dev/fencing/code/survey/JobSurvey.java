@@ -102,7 +102,8 @@ public final class JobSurvey {
 
     public List<SurveyedJob> jobs(List<Finding> findings) {
         Map<String, List<Finding>> unclear = findings.stream()
-                .filter(each -> UNCLEAR.contains(each.rule()) && each.evidence().paths().isEmpty())
+                .filter(each ->
+                        UNCLEAR.contains(each.rule()) && each.evidence().paths().isEmpty())
                 .collect(Collectors.groupingBy(Finding::path));
         Map<Member, Run> runs = new LinkedHashMap<>();
         allRuns().stream()

@@ -3,9 +3,7 @@ package dev.fencing.code.tree;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A Java statement.
- */
+/** A Java statement. */
 public sealed interface Statement {
 
     Span span();

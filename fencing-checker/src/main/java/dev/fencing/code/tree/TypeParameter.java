@@ -2,9 +2,7 @@ package dev.fencing.code.tree;
 
 import java.util.List;
 
-/**
- * A type variable that a class or a method declares: {@code R extends CrudRepository<T, Long>}.
- */
+/** A type variable that a class or a method declares: {@code R extends CrudRepository<T, Long>}. */
 public record TypeParameter(String name, List<WrittenType> bounds) {
 
     public TypeParameter {

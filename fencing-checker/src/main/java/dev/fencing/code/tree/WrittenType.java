@@ -2,9 +2,7 @@ package dev.fencing.code.tree;
 
 import java.util.List;
 
-/**
- * A type as it is written: {@code JpaRepository<InventoryItem, String>}.
- */
+/** A type as it is written: {@code JpaRepository<InventoryItem, String>}. */
 public record WrittenType(String name, List<String> arguments) {
 
     /** An unknown type argument. */

@@ -120,9 +120,7 @@ public final class Allowances {
         }
     }
 
-    /**
-     * An applied migration may have an allowance on a back-fill of a claim table, and it must not change.
-     */
+    /** An applied migration may have an allowance on a back-fill of a claim table, and it must not change. */
     private boolean mayBeBackFill(PendingResult result) {
         return origin instanceof SqlOrigin.Migration
                 && result.kind().equals(Optional.of("UPDATE"))

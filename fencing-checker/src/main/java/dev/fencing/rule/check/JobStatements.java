@@ -1,9 +1,9 @@
 package dev.fencing.rule.check;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Rule;
@@ -79,6 +79,11 @@ public record JobStatements(Declarations declarations) {
 
     /** Returns a finding without a message, by which an allowed write is followed to its callers. */
     public static Finding standingFor(WriteSite site) {
-        return Finding.of(Rule.UnfencedWrite, new FileRange(site.path(), site.start(), site.start()), Optional.of(site.table()), "", Fix.NONE);
+        return Finding.of(
+                Rule.UnfencedWrite,
+                new FileRange(site.path(), site.start(), site.start()),
+                Optional.of(site.table()),
+                "",
+                Fix.NONE);
     }
 }

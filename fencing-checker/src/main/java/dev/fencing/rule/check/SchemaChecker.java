@@ -1,6 +1,5 @@
 package dev.fencing.rule.check;
 
-import java.util.Set;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
@@ -26,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The rules for schema changes. {@code EpochColumnChanged} is reported at the change. {@code EpochColumnNullable},

@@ -1,6 +1,5 @@
 package dev.fencing.rule.check;
 
-import java.time.ZoneId;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Migration;
@@ -9,7 +8,6 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.allowance.Allowances;
 import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.context.ClaimTableEvidence;
-import dev.fencing.rule.context.CommentStyle;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
@@ -36,6 +34,7 @@ import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -246,8 +245,8 @@ public final class SqlChecker {
     /**
      * Checks migrations in execution order, and then their undo scripts. The result also lists the old writes.
      *
-     * <p>Routines, triggers, rules, cascades and nullability are checked in their final state. An undo script is checked
-     * as if it ran directly after its migration.
+     * <p>Routines, triggers, rules, cascades and nullability are checked in their final state. An undo script is
+     * checked as if it ran directly after its migration.
      *
      * @param leaseTable see {@link ProtectionTimeline#forHistory}
      */
@@ -319,8 +318,7 @@ public final class SqlChecker {
         }
         ParsedScript script = ParsedScript.of(source, 0);
         ProtectionTimeline timeline = ProtectionTimeline.forUndoScript(tables, script, schema, protectedAtStart);
-        CheckResult result =
-                check(script, timeline, SqlOrigin.Script.SQL, EpochBindings.unknown(), true);
+        CheckResult result = check(script, timeline, SqlOrigin.Script.SQL, EpochBindings.unknown(), true);
         return Results.filter(result, finding -> !SCHEMA_RULES.contains(finding.rule()));
     }
 

@@ -1,9 +1,9 @@
 package dev.fencing.rule.check;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.AllowanceComment;
@@ -180,7 +180,12 @@ public final class UnreadPartCheck {
             }
             return;
         }
-        Finding finding = Finding.of(rule, new FileRange(part.path(), part.start(), part.end()), table.map(TableName::toString), part.reason() + consequence, Fix.of(part.remedy()));
+        Finding finding = Finding.of(
+                rule,
+                new FileRange(part.path(), part.start(), part.end()),
+                table.map(TableName::toString),
+                part.reason() + consequence,
+                Fix.of(part.remedy()));
         // A baseline entry must stop matching when the unanalysed content changes. By default a baseline hashes only
         // the finding's range, which may be just a reference to a file. If the content is longer than that range,
         // attach a hash of the content.

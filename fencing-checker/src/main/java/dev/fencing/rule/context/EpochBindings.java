@@ -1,8 +1,8 @@
 package dev.fencing.rule.context;
 
-import dev.fencing.rule.Provenance;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.rule.Bindings;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.BoundValue;

@@ -103,7 +103,10 @@ public final class IndirectWrites {
                     String explanation =
                             "A change to " + written + " reaches " + table.name() + " through " + next.name() + ".";
                     Set<String> link = Set.of(link(table.name(), next.source()));
-                    reached.merge(table, new Indirection.IndirectWrite(Set.copyOf(link), explanation, List.of()), Indirection::and);
+                    reached.merge(
+                            table,
+                            new Indirection.IndirectWrite(Set.copyOf(link), explanation, List.of()),
+                            Indirection::and);
                 }
                 caused(reactions, next.writes(), next.effects()).forEach(open::add);
             }

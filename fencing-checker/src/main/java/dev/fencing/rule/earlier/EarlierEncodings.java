@@ -1,9 +1,9 @@
 package dev.fencing.rule.earlier;
 
-import dev.fencing.rule.parse.Extent;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.fencing.rule.parse.Extent;
 import dev.fencing.sql.SqlText;
 import java.nio.charset.Charset;
 import java.util.Optional;

@@ -49,7 +49,8 @@ public final class EarlierHashes {
             hashes.addAll(reading.earlierHashes().apply(start));
         }
         EarlierEncodings.of(extent)
-                .map(text -> StatementDigest.of(text, 0, text.length(), digests.dialect()).hash())
+                .map(text -> StatementDigest.of(text, 0, text.length(), digests.dialect())
+                        .hash())
                 .forEach(hashes::add);
         return new StatementDigest(
                 digest.hash(), digest.complete(), digest.text(), digest.holes(), digest.whole(), List.copyOf(hashes));

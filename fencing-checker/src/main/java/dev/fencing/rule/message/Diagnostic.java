@@ -1,16 +1,16 @@
 package dev.fencing.rule.message;
 
 import dev.fencing.rule.BaselineIdentity;
-import dev.fencing.rule.Evidence;
-import dev.fencing.rule.Repair;
-import dev.fencing.rule.Fault;
-import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Edit;
+import dev.fencing.rule.Evidence;
+import dev.fencing.rule.Fault;
 import dev.fencing.rule.FaultKind;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Interleaving;
+import dev.fencing.rule.Repair;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.TableName;
 import java.util.List;

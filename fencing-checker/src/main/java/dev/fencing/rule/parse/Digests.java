@@ -1,19 +1,9 @@
 package dev.fencing.rule.parse;
 
-import dev.fencing.rule.earlier.EarlierEncodings;
-import dev.fencing.rule.parse.Extent;
-import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,15 +15,14 @@ public final class Digests {
     private static final int MAX_PASSES = 32;
 
     private final ParsedScript script;
-    
+
     private @Nullable Dialect dialect;
-    
+
     private final IdentityHashMap<SqlText, Long> hashedLength = new IdentityHashMap<>();
     private final IdentityHashMap<SqlText, StatementDigest> wholeTextDigests = new IdentityHashMap<>();
 
     public Digests(ParsedScript script) {
         this.script = script;
-        
     }
 
     public StatementDigest of(Extent extent) {

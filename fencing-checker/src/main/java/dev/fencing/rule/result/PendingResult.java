@@ -1,10 +1,10 @@
 package dev.fencing.rule.result;
 
-import dev.fencing.rule.parse.Extent;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.WriteSite.Effect;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.WriteKindNames;
+import dev.fencing.rule.parse.Extent;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;

@@ -1,12 +1,12 @@
 package dev.fencing.rule.result;
 
-import dev.fencing.rule.earlier.EarlierHashes;
-import dev.fencing.rule.parse.Digests;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.earlier.EarlierHashes;
 import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.parse.Digests;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.TableName;

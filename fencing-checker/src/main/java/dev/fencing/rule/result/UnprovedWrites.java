@@ -1,10 +1,10 @@
 package dev.fencing.rule.result;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FaultKind;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import java.util.ArrayList;
@@ -56,7 +56,12 @@ public final class UnprovedWrites {
         List<WriteSite> sites = new ArrayList<>();
         for (WriteSite site : found.sites()) {
             int end = site.start() + site.kind().length();
-            findings.add(Finding.of(rule, new FileRange(site.path(), site.start(), end), Optional.of(site.table()), message, Fix.of(fix)));
+            findings.add(Finding.of(
+                    rule,
+                    new FileRange(site.path(), site.start(), end),
+                    Optional.of(site.table()),
+                    message,
+                    Fix.of(fix)));
             sites.add(new WriteSite(
                             site.table(), site.kind(), site.path(), site.start(), WriteSite.Status.VIOLATING, rule.id())
                     .passing(site.passesGuards())

@@ -99,9 +99,7 @@ public final class DialectHints {
         return inCode(WEAK_HINTS, text);
     }
 
-    /**
-     * Returns the dialect in which baselines hash a text. Hints in strings and comments count for that.
-     */
+    /** Returns the dialect in which baselines hash a text. Hints in strings and comments count for that. */
     public static Dialect stored(String text) {
         String prefix = prefix(text);
         Set<String> found = STORED.dialectsIn(prefix, null);

@@ -2,7 +2,6 @@ package dev.fencing.sql.dialect;
 
 import dev.fencing.sql.Dialect;
 import java.util.Locale;
-import java.util.Optional;
 
 /** The dialects that Fencing reads. Each method names the databases that differ from standard SQL. */
 enum SupportedDialect implements Dialect {

@@ -1,9 +1,5 @@
 package dev.fencing.database.run;
 
-import dev.fencing.rule.check.SqlChecker;
-import java.util.Optional;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.result.Results;
 import dev.fencing.database.EpochColumns;
 import dev.fencing.database.LiveGuards;
 import dev.fencing.database.LiveSchema;
@@ -27,6 +23,9 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.result.Results;
 import dev.fencing.schema.Schema;
 import dev.fencing.table.Declarations;
 import java.sql.Connection;
@@ -35,6 +34,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Checks a live database and returns its report. */
@@ -94,7 +94,8 @@ public final class DatabaseRun {
         SqlChecker checker = new SqlChecker(declarations);
         Schema schema = checker.schemaAfter(all);
         List<Finding> columns = EpochColumns.check(live, schema);
-        CheckResult history = Results.filter(checker.history(all, Optional.empty()), finding -> true, site -> site.status() != WriteSite.Status.OLD);
+        CheckResult history = Results.filter(
+                checker.history(all, Optional.empty()), finding -> true, site -> site.status() != WriteSite.Status.OLD);
         // A nullable epoch of a claim table is reported once, at its column.
         List<Finding> others = history.findings().stream()
                 .filter(each -> each.rule() != Rule.EpochColumnNullable

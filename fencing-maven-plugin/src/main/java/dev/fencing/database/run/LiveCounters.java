@@ -1,12 +1,12 @@
 package dev.fencing.database.run;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.database.LiveSchema;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.NamedCounters;
 import dev.fencing.migration.LeaseTable;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Failures;
@@ -124,6 +124,11 @@ record LiveCounters(List<Finding> findings, List<String> notes) {
     }
 
     private static Finding finding(String counter, CounterLag lag) {
-        return Finding.of(Rule.EpochCounterReset, new FileRange("database/" + counter + ".sql", 0, 0), Optional.empty(), lag.problem(), Fix.of(lag.remedy()));
+        return Finding.of(
+                Rule.EpochCounterReset,
+                new FileRange("database/" + counter + ".sql", 0, 0),
+                Optional.empty(),
+                lag.problem(),
+                Fix.of(lag.remedy()));
     }
 }

@@ -1,13 +1,13 @@
 package dev.fencing.driver.complete;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.read.KotlinFiles;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.result.Results;
 import dev.fencing.table.Declarations;
@@ -83,7 +83,12 @@ public final class ForeignDeclarations {
                 ? KotlinFiles.howToCompile(frontEnd)
                 : "Declare the table on a Java class or in package-info.java too, or in fencing."
                         + (found.group(1).equals("FencedTable") ? "tables." : "claimTables.");
-        return Finding.of(Rule.UnreadInput, new FileRange(path, found.start(), found.end()), Optional.empty(), message, Fix.of(fix));
+        return Finding.of(
+                Rule.UnreadInput,
+                new FileRange(path, found.start(), found.end()),
+                Optional.empty(),
+                message,
+                Fix.of(fix));
     }
 
     /** Returns the name in the annotation, else that in the class's {@code @Table}, else that of the class. */

@@ -1,10 +1,10 @@
 package dev.fencing.driver.complete;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.Table;
 import dev.fencing.sql.SqlSource;

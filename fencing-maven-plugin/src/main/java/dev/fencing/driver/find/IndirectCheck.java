@@ -1,12 +1,12 @@
 package dev.fencing.driver.find;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.IndirectWrites;
 import dev.fencing.schema.Schema;
 import dev.fencing.table.Declarations;
@@ -54,9 +54,7 @@ public final class IndirectCheck {
     }
 
     SqlChecker inform(SqlChecker checker) {
-        return writes.isEmpty()
-                ? checker
-                : checker.knowing(writes);
+        return writes.isEmpty() ? checker : checker.knowing(writes);
     }
 
     /** Marks the keys and triggers that are followed, and says in each path's message how it reaches its table. */
@@ -64,7 +62,9 @@ public final class IndirectCheck {
         return new CheckResult(
                 result.findings().stream()
                         .map(each -> isFollowed(each.evidence().indirection())
-                                ? each.through(each.evidence().indirection().map(link -> new Indirection.FollowedLink(link.links())))
+                                ? each.through(each.evidence()
+                                        .indirection()
+                                        .map(link -> new Indirection.FollowedLink(link.links())))
                                 : explained(each))
                         .toList(),
                 result.sites().stream()
@@ -79,7 +79,8 @@ public final class IndirectCheck {
     }
 
     private static Finding explained(Finding finding) {
-        return finding.evidence().paths()
+        return finding.evidence()
+                .paths()
                 .flatMap(paths -> paths.writes().get(0).indirection())
                 .map(how -> finding.saying(finding.message() + " " + how.explanation(), finding.fix()))
                 .orElse(finding);

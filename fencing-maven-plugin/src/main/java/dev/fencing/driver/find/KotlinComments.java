@@ -128,7 +128,8 @@ final class KotlinComments {
                                 finding.rule().id(),
                                 finding.table().orElse(""))
                         .isPresent()
-                || finding.evidence().paths()
+                || finding.evidence()
+                        .paths()
                         .map(CallPaths::writes)
                         .filter(writes -> !writes.isEmpty()
                                 && writes.stream().allMatch(write -> {
@@ -144,13 +145,15 @@ final class KotlinComments {
 
     private boolean hasAllowedSql(Finding finding) {
         return KotlinFiles.isKotlin(finding.path())
-                && finding.evidence().paths()
+                && finding.evidence()
+                        .paths()
                         .map(CallPaths::writes)
                         .filter(writes -> !writes.isEmpty())
                         .map(writes -> writes.stream()
                                 .allMatch(
                                         write -> allowedSql.contains(new Sql(Optional.of(write.table()), write.sql()))))
-                        .orElseGet(() -> allowedSql.contains(new Sql(finding.table(), finding.identity().statement())));
+                        .orElseGet(() -> allowedSql.contains(
+                                new Sql(finding.table(), finding.identity().statement())));
     }
 
     private static Set<Sql> sqlOf(CheckResult result) {

@@ -78,14 +78,16 @@ public final class KotlinFindings {
     }
 
     private static Finding merged(Finding one, Finding other) {
-        return one.evidence().paths()
+        return one.evidence()
+                .paths()
                 .flatMap(paths -> other.evidence().paths().map(paths::and))
                 .map(one::along)
                 .orElse(one);
     }
 
     private Finding moved(Finding found) {
-        Finding finding = found.evidence().paths().map(this::moved).map(found::along).orElse(found);
+        Finding finding =
+                found.evidence().paths().map(this::moved).map(found::along).orElse(found);
         File file = files.get(finding.path());
         if (file == null) {
             return finding;

@@ -1,21 +1,20 @@
 package dev.fencing.driver.find;
 
-import dev.fencing.rule.Bindings;
 import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
-import dev.fencing.rule.Provenance;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.rule.result.Results;
@@ -25,7 +24,6 @@ import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
-import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -197,7 +195,8 @@ final class MapperCheck {
         };
         return Results.map(
                 java,
-                each -> each.evidence().paths()
+                each -> each.evidence()
+                        .paths()
                         .map(paths -> each.along(paths.continuing(statements)))
                         .orElse(each));
     }

@@ -67,7 +67,10 @@ final class NamedWrites {
             Map<String, Finding> findings = new HashMap<>();
             result.findings().stream()
                     .filter(each -> each.rule() == Rule.UnfencedWrite
-                            || each.evidence().indirection().filter(Indirection.IndirectWrite.class::isInstance).isPresent())
+                            || each.evidence()
+                                    .indirection()
+                                    .filter(Indirection.IndirectWrite.class::isInstance)
+                                    .isPresent())
                     .forEach(each -> findings.put(
                             key(each.path(), each.start(), each.table().orElse("")), each));
             Map<String, String> texts = new HashMap<>();

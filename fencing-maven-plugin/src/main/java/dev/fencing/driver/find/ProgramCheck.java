@@ -1,6 +1,5 @@
 package dev.fencing.driver.find;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.driver.Progress;
 import dev.fencing.driver.read.Build;
 import dev.fencing.driver.read.LoadedModule;
@@ -22,6 +21,7 @@ import dev.fencing.rule.JobStep;
 import dev.fencing.rule.NamedWrite;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.Explained;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.EpochCounters;
 import dev.fencing.rule.context.Protocols;
 import dev.fencing.rule.result.ResultMerger;
@@ -127,8 +127,7 @@ public final class ProgramCheck {
         SharedWork.Known known = known(checker, counters);
         ProtocolView view = new ProtocolView(program, group);
         protocols.locateBy(view::line);
-        Map<LoadedModule, Found> found = checker.addingTo(protocols)
-                .acrossStatements(each -> check(each, known));
+        Map<LoadedModule, Found> found = checker.addingTo(protocols).acrossStatements(each -> check(each, known));
         known.selfContained().addAll(sources.selfContained());
         if (!declarations.claims().isEmpty()) {
             view.unreadFile().ifPresent(path -> protocols.addUnread(Optional.empty(), path));

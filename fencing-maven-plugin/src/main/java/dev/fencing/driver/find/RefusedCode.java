@@ -1,7 +1,5 @@
 package dev.fencing.driver.find;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.read.Baselines;
@@ -14,7 +12,9 @@ import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.migration.GuardChanges;
 import dev.fencing.report.Counted;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.result.UnmarkedWriters;
@@ -150,10 +150,16 @@ record RefusedCode(Program program, List<LoadedModule> group, List<MapperStateme
                         ? "    SELECT set_config('fencing.non_job', 'on', true)"
                         : "    SET @fencing_non_job = 1    -- and afterwards: SET @fencing_non_job = NULL"));
         UnmarkedWriters.Writer first = sorted.get(0).writer();
-        Finding finding = Finding.of(Rule.RefusedWrite, new FileRange(first.path(), first.start(), first.start()), Optional.of(table), "The guards of " + table + " will refuse these writes" + (enforces ? "" : ", once they enforce") + ": "
-                        + Counted.list(writes, LISTED) + ".", Fix.of(String.join("\n", remedy)));
+        Finding finding = Finding.of(
+                Rule.RefusedWrite,
+                new FileRange(first.path(), first.start(), first.start()),
+                Optional.of(table),
+                "The guards of " + table + " will refuse these writes" + (enforces ? "" : ", once they enforce") + ": "
+                        + Counted.list(writes, LISTED) + ".",
+                Fix.of(String.join("\n", remedy)));
         // A baseline that accepts the finding does not accept a further write.
-        return finding.about(StatementDigest.of(sorted.stream().map(RefusedCode::storedName).distinct()));
+        return finding.about(
+                StatementDigest.of(sorted.stream().map(RefusedCode::storedName).distinct()));
     }
 
     /** Baselines hold a hash of this name, so it must stay as it is when the message is reworded. */

@@ -1,8 +1,8 @@
 package dev.fencing.driver.find;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.CommentStyle;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.sql.SqlFiles;
@@ -56,8 +56,7 @@ final class ScriptCheck {
         boolean binds = SqlFiles.hasSqlExtension(script.path())
                 || BINDING.matcher(script.path()).find();
         CommentStyle style = isOneLineCommand(script) ? CommentStyle.SHELL : CommentStyle.SQL;
-        return checker
-                .script(script, binds ? new SqlOrigin.Script(style) : new SqlOrigin.Command(style));
+        return checker.script(script, binds ? new SqlOrigin.Script(style) : new SqlOrigin.Command(style));
     }
 
     private static boolean isOneLineCommand(SqlSource script) {

@@ -1,7 +1,5 @@
 package dev.fencing.guard.check;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardMode;
 import dev.fencing.guard.GuardScript;
@@ -14,7 +12,9 @@ import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Step;
 import dev.fencing.report.GuardStatus;
 import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.parse.ParsedScript;
@@ -219,7 +219,12 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
 
     private static Finding finding(GuardedTable table, Cause cause, String message, String remedy) {
         Tokens at = cause.at();
-        return Finding.of(Rule.BrokenGuard, new FileRange(cause.path(), ParsedScript.start(at), ParsedScript.end(at)), Optional.of(table.name().toString()), message, Fix.of(remedy))
+        return Finding.of(
+                        Rule.BrokenGuard,
+                        new FileRange(cause.path(), ParsedScript.start(at), ParsedScript.end(at)),
+                        Optional.of(table.name().toString()),
+                        message,
+                        Fix.of(remedy))
                 .about(StatementDigest.of(at.list().stream().map(Token::value)));
     }
 }

@@ -1,6 +1,5 @@
 package dev.fencing.guard.check;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.check.Refused.Runner;
@@ -10,6 +9,7 @@ import dev.fencing.input.file.Step;
 import dev.fencing.migration.check.MigrationCheck;
 import dev.fencing.rule.Migration;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.parse.ParsedScript;

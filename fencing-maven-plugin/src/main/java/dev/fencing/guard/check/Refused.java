@@ -1,9 +1,9 @@
 package dev.fencing.guard.check;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FileRange;
 import dev.fencing.guard.GuardScript;
+import dev.fencing.rule.FileRange;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Fix;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.TableName;
@@ -53,7 +53,12 @@ public record Refused(
     public static Finding finding(List<Refused> same, boolean ofTest) {
         Refused first = same.get(0);
         String when = same.stream().allMatch(Refused::observed) ? ", once they enforce" : "";
-        Finding finding = Finding.of(Rule.RefusedWrite, new FileRange(first.path, first.start, first.end), Optional.of(first.table.toString()), "The guards of " + first.table + " will refuse this " + first.kind + when + ".", Fix.of(remedy(same, ofTest)));
+        Finding finding = Finding.of(
+                Rule.RefusedWrite,
+                new FileRange(first.path, first.start, first.end),
+                Optional.of(first.table.toString()),
+                "The guards of " + first.table + " will refuse this " + first.kind + when + ".",
+                Fix.of(remedy(same, ofTest)));
         return first.statement.map(finding::about).orElse(finding);
     }
 

@@ -22,7 +22,8 @@ public final class EarlierScripts {
      * line ends. All ignored the script's encoding.
      */
     public static Stream<SqlText> ofSpring(SqlText text, String separator, SqlText today) {
-        Stream<SqlText> split = Stream.of(Separators.tokens(separator, SKIPPED), Separators.springTokens(text, separator, SKIPPED))
+        Stream<SqlText> split = Stream.of(
+                        Separators.tokens(separator, SKIPPED), Separators.springTokens(text, separator, SKIPPED))
                 .distinct()
                 .map(tokens -> text.replace(
                         Pattern.compile(tokens),

@@ -1,8 +1,8 @@
 package dev.fencing.input.format;
 
+import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
-import dev.fencing.sql.SqlText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,7 +21,9 @@ public final class Separators {
 
     private Separators() {}
 
-    /** Returns the tokens of a script for {@link #withSemicolons}. Spring splits at line ends if it finds no separator. */
+    /**
+     * Returns the tokens of a script for {@link #withSemicolons}. Spring splits at line ends if it finds no separator.
+     */
     public static String springTokens(SqlText text, String separator, String skipped) {
         String tokens = tokens(separator, skipped);
         boolean isFound = Pattern.compile(tokens).matcher(text.text()).results().anyMatch(each -> each.start(1) >= 0);

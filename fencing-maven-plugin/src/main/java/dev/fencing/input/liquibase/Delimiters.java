@@ -1,13 +1,9 @@
 package dev.fencing.input.liquibase;
 
 import dev.fencing.input.format.Separators;
-import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Splits the SQL of a Liquibase change at its {@code endDelimiter}, such as {@code GO} or {@code /}. Delimiters in

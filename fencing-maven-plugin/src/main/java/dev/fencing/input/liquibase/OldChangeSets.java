@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  *
  * <p>A generated changelog lists the changeSets that no earlier one lists, in comments such as {@code -- fencing:old 5
  * db/stock.sql ann:1 ann:2}, where 5 is the number in its own ids. They precede its first changeSet, and so are part of
- * no checksum. The list is not limited to writes, because a later release may find a write where this one finds none.
- * A generated changelog without a list has a number that is one more than the count of changeSets at the time.
+ * no checksum. The list is not limited to writes, because a later release may find a write where this one finds none. A
+ * generated changelog without a list has a number that is one more than the count of changeSets at the time.
  */
 final class OldChangeSets {
 

@@ -73,7 +73,8 @@ public record MapperStatement(
     public CheckResult withTags(CheckResult found) {
         return Results.map(
                 found,
-                finding -> finding.identity().statement()
+                finding -> finding.identity()
+                        .statement()
                         .flatMap(sql -> tags.map(sql::and))
                         .map(finding::about)
                         .orElse(finding));

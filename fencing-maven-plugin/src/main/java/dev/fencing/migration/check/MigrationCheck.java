@@ -111,14 +111,11 @@ public final class MigrationCheck {
             if (!doubts.isEmpty()) {
                 results.addOld(
                         checker.history(
-                                        history.stream()
-                                                .map(step -> new Migration(
-                                                        step.name(),
-                                                        step.texts(),
-                                                        List.of(),
-                                                        Migration.Timing.OUT_OF_ORDER))
-                                                .toList(),
-                                        leaseTableOf(history)),
+                                history.stream()
+                                        .map(step -> new Migration(
+                                                step.name(), step.texts(), List.of(), Migration.Timing.OUT_OF_ORDER))
+                                        .toList(),
+                                leaseTableOf(history)),
                         finding -> doubted(finding, doubts));
             }
         }
@@ -165,7 +162,10 @@ public final class MigrationCheck {
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : java.findings()) {
             boolean isWrite = OF_WRITES.contains(finding.rule())
-                    || finding.evidence().indirection().filter(Indirection.IndirectWrite.class::isInstance).isPresent();
+                    || finding.evidence()
+                            .indirection()
+                            .filter(Indirection.IndirectWrite.class::isInstance)
+                            .isPresent();
             Optional<String> table = finding.table().filter(any -> finding.rule() != Rule.UnverifiableWrite);
             if (!isWrite || counts(protectedIn.get(finding.path()), table)) {
                 findings.add(finding);

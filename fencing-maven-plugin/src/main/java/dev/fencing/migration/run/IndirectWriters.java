@@ -1,6 +1,5 @@
 package dev.fencing.migration.run;
 
-import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.driver.BuildRun;
 import dev.fencing.driver.ModuleConfig;
 import dev.fencing.driver.find.IndirectCheck;
@@ -13,6 +12,7 @@ import dev.fencing.report.ReportedFinding;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.schema.Schema;
 import java.util.List;
 import java.util.Optional;
@@ -69,8 +69,7 @@ final class IndirectWriters {
     private static boolean hasParents(Loaded module, List<LoadedModule> all) {
         SqlChecker checker = new SqlChecker(module.declarations());
         Schema schema = new MigrationCheck(module.inputs(), checker).schema();
-        return !IndirectCheck.of(all, module.declarations(), checker, schema)
-                .isEmpty();
+        return !IndirectCheck.of(all, module.declarations(), checker, schema).isEmpty();
     }
 
     private static Stream<ReportedFinding> findings(Report report) {
@@ -86,7 +85,8 @@ final class IndirectWriters {
                 .collect(Collectors.joining(","));
         return paths.map(each -> each.writes().stream().flatMap(write -> write.indirection().stream()))
                 .orElseGet(() -> reported.finding().evidence().indirection().stream())
-                .filter(how -> how instanceof Indirection.IndirectWrite && !how.links().isEmpty())
+                .filter(how ->
+                        how instanceof Indirection.IndirectWrite && !how.links().isEmpty())
                 .map(Indirection::explanation)
                 .findFirst()
                 .map(how -> reported.place() + entryPoints + ": " + how);

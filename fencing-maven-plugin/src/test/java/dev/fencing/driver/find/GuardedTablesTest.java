@@ -1,10 +1,9 @@
 package dev.fencing.driver.find;
 
-import dev.fencing.driver.TestConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ModuleConfig;
+import dev.fencing.driver.TestConfig;
 import dev.fencing.driver.read.Build;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -80,7 +80,8 @@ final class MyBatisPlusNamesTest {
                     "src/main/java/shop/Model.java",
                     MODEL.replace("class " + name + " ", "@dev.fencing.annotations.FencedTable class " + name + " ")
                             + "interface Mapper extends BaseMapper<" + name + "> {}");
-            try (Build build = Build.complete(List.of(ModuleConfig.alone(project.config().build())))) {
+            try (Build build =
+                    Build.complete(List.of(ModuleConfig.alone(project.config().build())))) {
                 assertThat(build.declarations(build.modules().get(0)).names())
                         .as(name)
                         .containsExactly(TableName.of(real.get(i)));

@@ -96,7 +96,9 @@ final class RefusedBeansTest {
                 project.config().withTables("wallet:-:TRANSACTION", "").withDialect("postgresql");
         BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
         MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> Dependencies.NONE)), MigrationOptions.NONE, LocalDateTime.MIN);
+                List.of(new BuildModule(config.build(), () -> Dependencies.NONE)),
+                MigrationOptions.NONE,
+                LocalDateTime.MIN);
         Set<String> named = config.check().findings().stream()
                 .filter(each -> each.rule() == Rule.RefusedWrite)
                 .flatMap(each -> Pattern.compile(" in \\w+\\.(\\w+)")

@@ -136,7 +136,9 @@ final class RefusedCodeTest {
         unfenced.forEach(sql -> methods.put("fenced" + unfenced.indexOf(sql), binding(sql)));
         write(project, "", "");
         MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> Dependencies.NONE)), MigrationOptions.NONE, LocalDateTime.MIN);
+                List.of(new BuildModule(config.build(), () -> Dependencies.NONE)),
+                MigrationOptions.NONE,
+                LocalDateTime.MIN);
         List<String> printed = config.check().findings().stream()
                 .filter(each -> each.rule() == Rule.MissingEpochPredicate)
                 .map(each -> each.finding().remedy().orElseThrow().replaceAll("\\s+", " "))

@@ -1,12 +1,12 @@
 package dev.fencing.source;
 
-import dev.fencing.code.resolve.ClasspathLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.declarations.TableDeclarations;
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
@@ -253,9 +253,6 @@ final class OnDemandTest {
     private static JavaChecker checker(List<SourceFile> files, Declarations options) {
         Module module = Module.of(files, ClasspathLookup.none());
         return new JavaChecker(
-                module,
-                options.and(TableDeclarations.in(module.index())),
-                LocalDate.of(2026, 1, 1),
-                true);
+                module, options.and(TableDeclarations.in(module.index())), LocalDate.of(2026, 1, 1), true);
     }
 }

@@ -85,10 +85,10 @@ public final class EpochAdvice {
 
     private Finding apply(Finding finding, Member member) {
         // The fix for a job's entity is already fitted to its method.
-        Finding fitted =
-                finding.rule() != Rule.UnfencedWrite && !finding.evidence().causality().equals(Causality.NONE)
-                        ? finding
-                        : predicates.apply(fitted(finding, member), member);
+        Finding fitted = finding.rule() != Rule.UnfencedWrite
+                        && !finding.evidence().causality().equals(Causality.NONE)
+                ? finding
+                : predicates.apply(fitted(finding, member), member);
         if (declarations.claims().isEmpty()) {
             return fitted;
         }
@@ -268,8 +268,9 @@ public final class EpochAdvice {
 
     /** A call has one finding for all the tables that it writes. */
     private static List<String> tablesOf(Finding finding) {
-        Stream<String> reached =
-                finding.evidence().paths().stream().flatMap(each -> each.writes().stream()).map(CallPaths.Write::table);
+        Stream<String> reached = finding.evidence().paths().stream()
+                .flatMap(each -> each.writes().stream())
+                .map(CallPaths.Write::table);
         return Stream.concat(Stream.of(finding.table().orElse("…")), reached)
                 .distinct()
                 .toList();

@@ -185,7 +185,8 @@ final class JobEntityFixes {
         // One annotation mends every method that lacks nothing else.
         List<Causality.Prerequisite> shared =
                 CausalLinks.about(Causality.Kind.LOCK, finder.stream()).toList();
-        return found.depending(found.evidence().causality()
+        return found.depending(found.evidence()
+                .causality()
                 .breaking(shared.stream().filter(any -> !facts.isOfOperator(member)))
                 .needing(shared.stream().filter(any -> rest.isEmpty())));
     }

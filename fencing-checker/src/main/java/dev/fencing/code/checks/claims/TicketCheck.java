@@ -1,8 +1,8 @@
 package dev.fencing.code.checks.claims;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.earlier.EarlierClaimReports;
+import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.execution.SharedTickets;
 import dev.fencing.code.queries.DeclaredSql;
 import dev.fencing.code.resolve.EpochTypes;
@@ -23,10 +23,10 @@ import dev.fencing.code.types.FreshValues;
 import dev.fencing.code.types.ListedValues;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.check.ClaimStatements;
-import dev.fencing.rule.Provenance;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.table.TableName;

@@ -1,11 +1,10 @@
 package dev.fencing.code.checks.claims;
 
-import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.earlier.EarlierClaimReports;
+import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.execution.JobCode;
 import dev.fencing.code.execution.Links;
 import dev.fencing.code.execution.Roles;
@@ -22,7 +21,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Indirection;
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;

@@ -1,7 +1,5 @@
 package dev.fencing.code.checks.earlier;
 
-import dev.fencing.code.checks.earlier.EarlierPlaces;
-import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.queries.DeclaredSql;
@@ -16,7 +14,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.Indirection;
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.TableName;
 import java.util.List;

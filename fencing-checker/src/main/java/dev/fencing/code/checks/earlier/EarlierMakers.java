@@ -1,7 +1,5 @@
 package dev.fencing.code.checks.earlier;
 
-import dev.fencing.code.checks.earlier.EarlierPlaces;
-import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.checks.file.Suppressions;
@@ -16,10 +14,10 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
 import dev.fencing.rule.Provenance;
+import dev.fencing.rule.Rule;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

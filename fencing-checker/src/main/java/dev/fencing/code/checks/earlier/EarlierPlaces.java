@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.earlier;
 
-import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -13,8 +12,8 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.text.Expansion;
@@ -105,6 +104,9 @@ public record EarlierPlaces(ProgramIndex module) {
 
     /** Whether the same fault was reported at other places. */
     public static boolean hasMoved(Finding finding) {
-        return finding.identity().earlier().filter(EarlierReports.Moved.class::isInstance).isPresent();
+        return finding.identity()
+                .earlier()
+                .filter(EarlierReports.Moved.class::isInstance)
+                .isPresent();
     }
 }

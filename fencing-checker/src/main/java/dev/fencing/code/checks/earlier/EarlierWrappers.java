@@ -1,7 +1,5 @@
 package dev.fencing.code.checks.earlier;
 
-import dev.fencing.code.checks.earlier.EarlierPlaces;
-import dev.fencing.rule.EarlierReports;
 import dev.fencing.budget.Budget;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -19,8 +17,8 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.CallPaths;
+import dev.fencing.rule.EarlierReports;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.ClaimTable;
@@ -52,9 +50,7 @@ public record EarlierWrappers(ProgramIndex module) {
 
     /** Returns a finding about a caller with the writes that were reported in its place. */
     public Finding addTo(Finding finding, Member member, MethodSummaries summaries) {
-        if (!OF_CALLERS.contains(finding.rule())
-                || EarlierPlaces.hasMoved(finding)
-                || !usesWrappers()) {
+        if (!OF_CALLERS.contains(finding.rule()) || EarlierPlaces.hasMoved(finding) || !usesWrappers()) {
             return finding;
         }
         return Budget.separately(() -> reached(member, new Span(finding.start(), finding.end()), summaries))

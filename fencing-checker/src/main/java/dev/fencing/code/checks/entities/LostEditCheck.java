@@ -1,6 +1,5 @@
 package dev.fencing.code.checks.entities;
 
-import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -23,6 +22,7 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.Rule;

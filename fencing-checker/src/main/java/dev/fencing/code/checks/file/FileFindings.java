@@ -252,10 +252,12 @@ public final class FileFindings {
             findings.computeIfPresent(key, (any, first) -> first.ofKind(FaultKind.SEVERE));
         }
         // Several methods may run the constant at this position, each for its own callers.
-        finding.evidence().paths()
+        finding.evidence()
+                .paths()
                 .ifPresent(more -> findings.computeIfPresent(
                         key,
-                        (any, first) -> first.evidence().paths()
+                        (any, first) -> first.evidence()
+                                .paths()
                                 .map(own -> first.along(own.and(more)))
                                 .orElse(first)));
     }

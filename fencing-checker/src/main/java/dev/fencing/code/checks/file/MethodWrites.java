@@ -1,8 +1,5 @@
 package dev.fencing.code.checks.file;
 
-import dev.fencing.rule.check.RowOfStatement;
-import dev.fencing.code.summary.RowOfCall;
-import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.budget.Worklist;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
@@ -16,8 +13,11 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.summary.RowOfCall;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.check.RowOfStatement;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Assignment;
@@ -83,9 +83,7 @@ public final class MethodWrites {
     }
 
     public Stream<Found> in(SqlUse use) {
-        return texts(use)
-                .flatMap(sql -> sql.writes().stream())
-                .map(write -> new Found(write, tablesOf(write, use)));
+        return texts(use).flatMap(sql -> sql.writes().stream()).map(write -> new Found(write, tablesOf(write, use)));
     }
 
     /** Returns the columns that the fenced writes of a table assign. */

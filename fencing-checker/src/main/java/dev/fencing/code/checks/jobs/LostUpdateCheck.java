@@ -5,9 +5,9 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.advice.OrmMessages;
 import dev.fencing.code.checks.advice.PathMessages;
+import dev.fencing.code.checks.earlier.EarlierPlaces;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.checks.earlier.EarlierPlaces;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.EntityChanges;
@@ -103,9 +103,7 @@ final class LostUpdateCheck {
         }
     }
 
-    /**
-     * A stored baseline may have the entry of any other change, which then accepts the finding too.
-     */
+    /** A stored baseline may have the entry of any other change, which then accepts the finding too. */
     private Stream<CallPaths.Write> otherChanges(Member member, List<Site> sites, Site reported, FencedTable table) {
         return sites.stream()
                 .filter(each -> !each.at().span().equals(reported.at().span()))

@@ -1,7 +1,7 @@
 package dev.fencing.code.checks.sql;
 
-import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.earlier.EarlierMakers;
+import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.library.KotlinLibrary;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -16,8 +16,8 @@ import dev.fencing.rule.FaultKind;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
 import dev.fencing.rule.Provenance;
+import dev.fencing.rule.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,8 +54,7 @@ public final class EpochCheck {
                         body.place(),
                         Set.of(),
                         makesObjectOfOtherModule(body, passed)
-                                ? finding.through(
-                                        Optional.of(new Indirection.UnseenUse()))
+                                ? finding.through(Optional.of(new Indirection.UnseenUse()))
                                 : new EarlierMakers(body.module()).addTo(finding, other, body));
             } else if (passed.source() instanceof Provenance.Unknown
                     && (reportsUnknown(body)

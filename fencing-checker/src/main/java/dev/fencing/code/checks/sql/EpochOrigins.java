@@ -45,7 +45,8 @@ public record EpochOrigins(ProgramIndex module, SourceFile file) {
         return summaries
                 .expression(file, epoch)
                 .flatMap(use -> Budget.separately(() -> origin(use)))
-                .flatMap(origin -> summaries.summarised(finding, file).identity().code().map(code -> code.ofEpoch(origin)))
+                .flatMap(origin ->
+                        summaries.summarised(finding, file).identity().code().map(code -> code.ofEpoch(origin)))
                 .map(finding::in)
                 .orElse(finding);
     }

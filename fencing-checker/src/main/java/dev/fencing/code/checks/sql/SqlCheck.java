@@ -1,11 +1,11 @@
 package dev.fencing.code.checks.sql;
 
 import dev.fencing.budget.Budget;
+import dev.fencing.code.checks.earlier.EarlierMakers;
+import dev.fencing.code.checks.earlier.EarlierWrappers;
 import dev.fencing.code.checks.entities.JobFence;
 import dev.fencing.code.checks.entities.SaveCheck;
 import dev.fencing.code.checks.file.BoundTickets;
-import dev.fencing.code.checks.earlier.EarlierMakers;
-import dev.fencing.code.checks.earlier.EarlierWrappers;
 import dev.fencing.code.commit.program.TransactionModel;
 import dev.fencing.code.commit.program.UntracedEpoch;
 import dev.fencing.code.library.Library;
@@ -29,12 +29,12 @@ import dev.fencing.rule.Fix;
 import dev.fencing.rule.FixKind;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
+import dev.fencing.rule.Provenance;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.check.JobStatements;
 import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.Provenance;
 import dev.fencing.rule.fix.Repeats;
 import dev.fencing.rule.message.CallerFixes;
 import dev.fencing.rule.message.Messages;
@@ -174,7 +174,8 @@ public record SqlCheck(
             }
             if (use.generated().isPresent() && placed.identity().statement().isPresent()) {
                 placed = placed.about(placed.identity().statement().get().withoutText());
-            } else if (use.is(SqlUse.Trait.OF_HELPER) && placed.identity().statement().isPresent()) {
+            } else if (use.is(SqlUse.Trait.OF_HELPER)
+                    && placed.identity().statement().isPresent()) {
                 placed = new EarlierWrappers(module).addTo(placed, body, use);
             }
             if (!placed.edits().isEmpty() && use.hasSeveralValues()) {

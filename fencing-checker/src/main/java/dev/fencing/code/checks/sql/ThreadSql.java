@@ -3,7 +3,6 @@ package dev.fencing.code.checks.sql;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.file.FileFindings;
 import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.checks.file.Suppressions;
 import dev.fencing.code.checks.paths.PathCheck;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.library.Operation;
@@ -60,7 +59,7 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
         alone.sites().stream()
                 .filter(site -> new NonJobWriters(body.module()).allow(body, use, site))
                 .forEach(site -> ofNonJobWriter(use, site, digest(use, text)));
-        if (!statements.needsJob(alone) || hasAllowance(text, alone) ) {
+        if (!statements.needsJob(alone) || hasAllowance(text, alone)) {
             return alone;
         }
         CheckResult inJob = sql.inJob().of(body, use, text, notation, knownTableOnly);

@@ -44,7 +44,8 @@ public final class CheckedClaims {
     private final FlawListener flaws;
     private final boolean countsClaims;
 
-    public CheckedClaims(TransactionModel model, BuiltObjects built, ClaimKeys keys, FlawListener flaws, boolean countsClaims) {
+    public CheckedClaims(
+            TransactionModel model, BuiltObjects built, ClaimKeys keys, FlawListener flaws, boolean countsClaims) {
         this.model = model;
         this.built = built;
         this.keys = keys;

@@ -37,8 +37,8 @@ public interface Goal {
     }
 
     /**
-     * Whether paths that differ only in the jobs which the first method's own transaction has loaded may be joined. That
-     * forgets the constants in which they differ, which a proof may need.
+     * Whether paths that differ only in the jobs which the first method's own transaction has loaded may be joined.
+     * That forgets the constants in which they differ, which a proof may need.
      */
     default boolean mayJoinLoads() {
         return false;

@@ -97,7 +97,8 @@ public final class OtherModules {
 
     /** A method without a caller in this module may be one that only the handlers of a later module call. */
     private boolean mayBeOfRequests(Finding finding) {
-        List<CallPaths.Entry> entries = finding.evidence().paths().map(CallPaths::entries).orElse(List.of());
+        List<CallPaths.Entry> entries =
+                finding.evidence().paths().map(CallPaths::entries).orElse(List.of());
         Optional<FencedTable> table = finding.table().map(Names::table).flatMap(tables::fenced);
         return table.filter(FencedTable::requestsMayWrite).isPresent()
                 && !entries.isEmpty()
@@ -106,7 +107,8 @@ public final class OtherModules {
 
     static boolean needsPlugin(Finding finding) {
         return finding.faultKind() == FaultKind.UNSEEN_WORKER
-                || finding.evidence().indirection()
+                || finding.evidence()
+                        .indirection()
                         .filter(Indirection.UnseenUse.class::isInstance)
                         .isPresent();
     }

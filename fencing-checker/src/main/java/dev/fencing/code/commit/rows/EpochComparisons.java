@@ -58,10 +58,7 @@ public final class EpochComparisons {
                         && run.hooks
                                 .judge()
                                 .judgesEpoch(
-                                        run.stack,
-                                        run.keys,
-                                        new ComparisonJudge.Comparison(source.at(), at),
-                                        epoch)
+                                        run.stack, run.keys, new ComparisonJudge.Comparison(source.at(), at), epoch)
                 ? run.checks.ofRow(source.table(), run.rows.key(row, state), epoch)
                 : Set.of();
         Set<ClaimId> claims = proved.isEmpty() && source.keys() > 0

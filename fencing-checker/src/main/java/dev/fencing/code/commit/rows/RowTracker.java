@@ -1,8 +1,8 @@
 package dev.fencing.code.commit.rows;
 
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
 import dev.fencing.code.commit.claimcheck.CallStack;
 import dev.fencing.code.commit.claimcheck.CheckedClaims;
+import dev.fencing.code.commit.claimcheck.ClaimKeys;
 import dev.fencing.code.commit.program.TransactionModel;
 import java.util.Optional;
 
@@ -28,7 +28,13 @@ public final class RowTracker {
     public final Optional<EntityStores> stores;
 
     /** Without {@code followsRows}, no query starts a row, so no test in Java counts as a claim check. */
-    public RowTracker(TransactionModel model, CallStack stack, ClaimKeys keys, CheckedClaims checks, RowHooks hooks, boolean followsRows) {
+    public RowTracker(
+            TransactionModel model,
+            CallStack stack,
+            ClaimKeys keys,
+            CheckedClaims checks,
+            RowHooks hooks,
+            boolean followsRows) {
         this.model = model;
         this.keys = keys;
         this.stack = stack;

@@ -67,7 +67,9 @@ public final class Rows {
 
     private boolean mayBeHeld(int row, LockedRow known) {
         return known.status().isEmpty()
-                && known.all(LockedRow.Status.class).map(LockedRow.Status::literal).noneMatch(source(row).mapping()::isHeld);
+                && known.all(LockedRow.Status.class)
+                        .map(LockedRow.Status::literal)
+                        .noneMatch(source(row).mapping()::isHeld);
     }
 
     List<Tracked> key(int row, State state) {

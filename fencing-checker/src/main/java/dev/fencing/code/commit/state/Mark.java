@@ -24,9 +24,9 @@ public sealed interface Mark {
     }
 
     /**
-     * Is on all paths of a run whose locks are in the transactions of isolated callees. No lock is then in the
-     * context of the first method, so what is {@link Loaded} there keeps no paths apart. A joined path has the loads of
-     * both. Those in the callees' own contexts still keep paths apart, because they decide whether a lock counts.
+     * Is on all paths of a run whose locks are in the transactions of isolated callees. No lock is then in the context
+     * of the first method, so what is {@link Loaded} there keeps no paths apart. A joined path has the loads of both.
+     * Those in the callees' own contexts still keep paths apart, because they decide whether a lock counts.
      */
     record JoinsLoads() implements Mark {}
 

@@ -253,7 +253,8 @@ public record State(
         if (!marks.contains(new Mark.JoinsLoads())) {
             return List.of(key, marks);
         }
-        State joined = unmarked(mark -> mark instanceof Mark.Loaded loaded && loaded.connection().equals(ConnectionId.THREAD));
+        State joined = unmarked(mark ->
+                mark instanceof Mark.Loaded loaded && loaded.connection().equals(ConnectionId.THREAD));
         return List.of(key, joined.marks);
     }
 

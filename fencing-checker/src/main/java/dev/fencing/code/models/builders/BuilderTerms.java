@@ -1,9 +1,9 @@
 package dev.fencing.code.models.builders;
 
-import dev.fencing.code.state.MethodState;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Value;

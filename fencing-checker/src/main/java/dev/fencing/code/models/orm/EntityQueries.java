@@ -242,7 +242,8 @@ public final class EntityQueries {
     }
 
     private static Finding withStoredDigest(Finding finding, ParsedSql plain) {
-        return finding.identity().statement()
+        return finding.identity()
+                .statement()
                 .filter(digest -> digest.equals(plain.digest()))
                 .map(digest -> {
                     StatementDigest stored = plain.storedDigest();
