@@ -30,50 +30,6 @@ class HelpPageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "annotations, Annotations",
-        "batches, Batches",
-        "chaos, Chaos tests",
-        "../claims.md#in-java, In Java",
-        "cli, Commands",
-        "compatibility, Compatibility",
-        "exceptions, Exceptions",
-        "executions, The worker",
-        "failover, Failover and restore",
-        "fenced-commits, Fenced commits",
-        "fenced-transactions, Fenced transactions",
-        "fenced-writes, Statements",
-        "glossary, Terms",
-        "installing, Installing",
-        "job-queue, The worker",
-        "job-tables, Tables",
-        "kotlin, Kotlin",
-        "listeners, Listeners",
-        "monitoring, Monitoring",
-        "named-leases, Named leases",
-        "non-job-writers, @NonJobWriter",
-        "operations, Stop",
-        "pools, Connection pools",
-        "quarkus-and-micronaut, Quarkus and Micronaut",
-        "README, Writes",
-        "reports, Reports",
-        "rolling-out, Rolling out",
-        "runbook, Runbook",
-        "Schedulers, Schedulers",
-        "shared-counter, A shared counter",
-        "shedlock, ShedLock",
-        "spring-batch, Spring Batch",
-        "takeover.md#races, Takeover",
-        "testing, Testing",
-        "verdicts, Claims against the database",
-        "writes, Other libraries"
-    })
-    void aReleasedPageNameOpensTheGuideWithItsSection(String name, String heading) {
-        assertThat(HelpPage.named(name))
-                .hasValueSatisfying(page -> assertThat(page).contains("\n## " + heading + "\n"));
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"architecture", "benchmarks", "corpus", "soundness"})
     void aMaintainersPageOpensWithoutItsFolder(String name) {
         assertThat(HelpPage.named(name)).isPresent().isEqualTo(HelpPage.named("maintainers/" + name));

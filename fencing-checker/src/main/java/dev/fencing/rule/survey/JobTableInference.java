@@ -1,5 +1,7 @@
 package dev.fencing.rule.survey;
 
+import java.util.function.ToLongFunction;
+import java.util.IdentityHashMap;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.TableOptions;
@@ -45,14 +47,17 @@ public final class JobTableInference {
                                 leases.stream().map(lease -> new ClaimCandidate(table, write, status, lease))))
                 .filter(ClaimCandidate::isPlausible)
                 .toList();
+        // Weighing a candidate reads all statements, and each is compared with all the others.
+        IdentityHashMap<ClaimCandidate, Long> weights = new IdentityHashMap<>();
+        ToLongFunction<ClaimCandidate> evidence = each -> weights.computeIfAbsent(each, ClaimCandidate::evidence);
         List<ClaimCandidate> readings = candidates.stream()
-                .filter(each -> !continuesAnother(each, candidates))
+                .filter(each -> !continuesAnother(each, candidates, evidence))
                 .filter(each -> candidates.stream().noneMatch(each::onlyQueuesFor))
                 .toList();
         return readings.stream()
                 .max(Comparator.comparing((ClaimCandidate each) -> each.claim().changesRow())
                         .thenComparing(ClaimCandidate::hasLease)
-                        .thenComparingLong(ClaimCandidate::evidence))
+                        .thenComparingLong(evidence))
                 .map(ClaimCandidate::withStatusOfInsert)
                 .map(best ->
                         new JobTableInference(best).inferred(name, keys.get().usedBy(best), readings));
@@ -86,13 +91,13 @@ public final class JobTableInference {
     }
 
     /** What a worker does after its claim, such as a retry, is no claim. */
-    private static boolean continuesAnother(ClaimCandidate one, List<ClaimCandidate> all) {
+    private static boolean continuesAnother(ClaimCandidate one, List<ClaimCandidate> all, ToLongFunction<ClaimCandidate> evidence) {
         // A retry stores when it is due. If a row is chosen by any other time, the statement before is its reaper.
         boolean mayBeRetry = !one.hasLease()
                 || (one.claim().fills(one.lease()) && !one.claim().stores(one.lease(), StoredValue.Kind.NOW));
         return all.stream()
                 .anyMatch(other -> (one.givesBackTo(other)
-                                || ((mayBeRetry || other.hasLease()) && other.evidence() >= one.evidence()))
+                                || ((mayBeRetry || other.hasLease()) && evidence.applyAsLong(other) >= evidence.applyAsLong(one)))
                         && other.claim().changesRow()
                         && !other.claim().equals(one.claim())
                         && !other.onlyQueuesFor(one)

@@ -1,5 +1,7 @@
 package dev.fencing.driver.find;
 
+import dev.fencing.write.Write;
+import dev.fencing.rule.Indirection;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CallPaths;
@@ -119,6 +121,14 @@ final class MapperCheck {
                 alone.computeIfAbsent(statement.method(), key -> new ArrayList<>())
                         .addAll(found.findings());
                 found = leaveToCallers(statement, variants, method, found, leftToCallers);
+                for (Finding write : allowedAsUnparsable(statement, variants, method, found)) {
+                    alone.computeIfAbsent(statement.method(), key -> new ArrayList<>())
+                            .add(write);
+                    write.table()
+                            .flatMap(TableName::parse)
+                            .ifPresent(
+                                    leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add);
+                }
             }
             for (Finding each : statement.runByHibernate() ? List.<Finding>of() : found.findings()) {
                 ids.computeIfAbsent(new Place(each.path(), each.start()), key -> new TreeSet<>())
@@ -218,6 +228,29 @@ final class MapperCheck {
         fenced.forEach(site -> TableName.parse(site.table())
                 .ifPresent(leftToCallers.computeIfAbsent(statement.method(), key -> new ArrayList<>())::add));
         return jobStatements.without(inJob, fenced);
+    }
+
+    /**
+     * A statement with a variant that cannot be parsed needs no allowance, and one would hide its callers. Returns its
+     * allowed writes, whose paths become warnings.
+     */
+    private List<Finding> allowedAsUnparsable(
+            MapperStatement statement, List<ParsedSql> variants, JavaPlace method, CheckResult found) {
+        if (found.sites().isEmpty()
+                || !method.context().nonJobTables().isEmpty()
+                || variants.stream()
+                        .flatMap(each -> each.writes().stream())
+                        .noneMatch(Write.Unreadable.class::isInstance)) {
+            return List.of();
+        }
+        Indirection how = new Indirection.IndirectWrite(
+                Set.of(),
+                "The allowance on its statement in " + statement.path() + " is no longer needed: remove it.", List.of());
+        return found.sites().stream()
+                .filter(site -> site.status() == WriteSite.Status.ALLOWED && jobStatements.hasNoEpoch(site.table()))
+                .map(site -> JobStatements.standingFor(site).through(Optional.of(how)))
+                .distinct()
+                .toList();
     }
 
     /** The callers of a statement are followed through its method, so without one no annotation can settle it. */
