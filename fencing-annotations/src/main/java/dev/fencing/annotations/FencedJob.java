@@ -174,15 +174,6 @@ public @interface FencedJob {
         THROW,
 
         /**
-         * As {@link #WAIT}, but requires a {@link #minInterval}. Unless {@link #maxWait} is set, it throws at once if
-         * the run that holds the name is in the same application instance, or the lease is longer than a minute.
-         *
-         * @deprecated Use {@link #WAIT}, which always waits for the run that holds the name.
-         */
-        @Deprecated(since = "0.5.0")
-        THROW_UNLESS_DONE,
-
-        /**
          * Waits for the run that holds the name, and takes over if its lease expires. The call is then skipped if that
          * run has succeeded within {@link #minInterval}, and runs otherwise. After {@link #maxWait} it throws
          * {@code LeaseTakenException}. This suits messages and one-off jobs: none is lost, and duplicates are dropped.

@@ -3,8 +3,8 @@ package dev.fencing.runtime;
 import dev.fencing.runtime.internal.claim.Acknowledger;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.Claimer;
+import dev.fencing.runtime.internal.claim.JobStore;
 import dev.fencing.runtime.internal.events.Listeners;
-import dev.fencing.runtime.internal.fence.Fences;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.H2;
@@ -16,7 +16,6 @@ import dev.fencing.runtime.internal.jdbc.RetryableFailure;
 import dev.fencing.runtime.internal.renewal.RenewalConnections;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.Epochs;
-import dev.fencing.runtime.internal.store.JobFilter;
 import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.takeover.Takeover;
 import java.sql.Connection;
@@ -24,9 +23,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Issues claims on a job table. A job has one holder at a time, and each claim has a greater epoch than the last.
@@ -53,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the connection breaks while {@code complete}, {@code fail}, {@code retryLater} or {@code release} uses a
  * connection of its own, the runtime repeats the call once. It throws {@code OutcomeUnknownException} if the result is
- * still unclear. If {@code completeAll} or {@code completeAndClaimNext} throws, its jobs may or may not be completed.
+ * still unclear.
  *
  * <p>In Spring, get the connection from {@code DataSourceUtils.getConnection}. A method that commits on its own throws
  * {@code IllegalStateException} if the pool gives it a connection with uncommitted work.
@@ -68,9 +65,9 @@ public final class Arbiter {
     private final JobStatements statements;
     private final FencingListener listener;
     private final Takeover takeover;
+    private final JobStore store;
     private final Acknowledger acknowledger;
     private final Claimer claimer;
-    private final Fences fences;
 
     private Arbiter(
             DataSource dataSource,
@@ -78,8 +75,7 @@ public final class Arbiter {
             Dialect dialect,
             Epochs epochs,
             FencingListener listener,
-            Takeover takeover,
-            JobFilter filter) {
+            Takeover takeover) {
         this.dataSource = dataSource;
         this.jobs = jobs;
         this.dialect = dialect;
@@ -87,10 +83,9 @@ public final class Arbiter {
         this.statements = new JobStatements(dialect, epochs);
         this.listener = listener;
         this.takeover = takeover;
-        this.acknowledger = new Acknowledger(dataSource, dialect, epochs.jobs(), statements, listener);
-        this.claimer =
-                new Claimer(dataSource, dialect, epochs, takeover, acknowledger, listener, Claimer.Queue.of(filter));
-        this.fences = new Fences(dialect, epochs, acknowledger, takeover);
+        this.store = new JobStore(dataSource, dialect, epochs, statements, listener);
+        this.acknowledger = new Acknowledger(store);
+        this.claimer = new Claimer(store, takeover);
     }
 
     /**
@@ -117,7 +112,7 @@ public final class Arbiter {
     private static Arbiter of(DataSource dataSource, JobTable jobs, Dialect dialect, Epochs epochs) {
         FencingListener listener = Listeners.flightRecorder();
         Takeover takeover = new Takeover(dataSource, epochs.jobs(), dialect, listener, true);
-        return new Arbiter(dataSource, jobs, dialect, epochs, listener, takeover, JobFilter.NONE);
+        return new Arbiter(dataSource, jobs, dialect, epochs, listener, takeover);
     }
 
     /** Returns a copy that also notifies this listener. */
@@ -136,29 +131,7 @@ public final class Arbiter {
 
     private Arbiter with(FencingListener newListener, boolean endsSessions) {
         Takeover newTakeover = new Takeover(dataSource, schema(), dialect, newListener, endsSessions);
-        return new Arbiter(
-                dataSource,
-                jobs,
-                dialect,
-                epochs,
-                newListener,
-                newTakeover,
-                claimer.queue().filter());
-    }
-
-    /**
-     * Returns an arbiter whose {@link #claimDue} and {@link #completeAndClaimNext} take only jobs with one of these
-     * values in a column, such as a queue or job type. Several filters must all match. Other methods are not affected,
-     * and one keeper can run the claims of all filters. Keep the result: it remembers where in the queue its next claim
-     * starts to look.
-     *
-     * <p>Make the filtered column the first of both indexes, and enqueue with your own {@code INSERT}.
-     *
-     * @throws IllegalArgumentException if the column is not a plain identifier, or no value is given
-     */
-    public Arbiter withFilter(String column, Object... values) {
-        JobFilter filter = claimer.queue().filter().and(column, List.of(values));
-        return new Arbiter(dataSource, jobs, dialect, epochs, listener, takeover, filter);
+        return new Arbiter(dataSource, jobs, dialect, epochs, newListener, newTakeover);
     }
 
     /** Returns the job table. */
@@ -200,20 +173,6 @@ public final class Arbiter {
     }
 
     /**
-     * Completes a job and claims the next due one in a single transaction, which saves a commit per job. It takes one
-     * round trip if the database supports it. Safe to retry if the outcome of the commit is unknown.
-     *
-     * @param done the token of the job to complete
-     * @param worker recorded for diagnosis only
-     * @param lease the duration of the lease; at least a millisecond
-     * @return the next claim, or empty if no job is due
-     * @throws FencedOutException if the claim was lost; no job is claimed in that case
-     */
-    public Optional<Claim> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
-        return claimer.completeAndClaimNext(done, worker, lease).map(Claim::new);
-    }
-
-    /**
      * Extends the lease from the database's current time. It never reacquires a job that was completed, released,
      * rescued or claimed again. An expired lease can be renewed until one of those happens, or until another keeper
      * revokes it if it is a named one.
@@ -244,37 +203,9 @@ public final class Arbiter {
         return acknowledger.send(JobStatements.COMPLETE, token);
     }
 
-    /**
-     * Marks the job as done, in the caller's transaction.
-     *
-     * @deprecated Use {@link FencedTransaction#completeOnCommit}, or the execution's {@code complete}.
-     */
-    @Deprecated(since = "0.3.0")
-    public Acknowledgement complete(Connection connection, FencingToken token) throws SQLException {
-        return acknowledger.send(connection, JobStatements.COMPLETE, token);
-    }
-
-    /** Marks several jobs as done, as one batch in one transaction. The results are in token order. */
-    public List<Acknowledgement> completeAll(List<FencingToken> tokens) throws SQLException {
-        if (tokens.size() < 2) {
-            return tokens.isEmpty() ? List.of() : List.of(complete(tokens.get(0)));
-        }
-        return acknowledger.completeAll(tokens);
-    }
-
     /** Marks the job as permanently failed. */
     public Acknowledgement fail(FencingToken token) throws SQLException {
         return acknowledger.send(JobStatements.FAIL, token);
-    }
-
-    /**
-     * Marks the job as permanently failed, in the caller's transaction.
-     *
-     * @deprecated Use the execution's {@code fail}, which throws if the claim is lost.
-     */
-    @Deprecated(since = "0.3.0")
-    public Acknowledgement fail(Connection connection, FencingToken token) throws SQLException {
-        return acknowledger.send(connection, JobStatements.FAIL, token);
     }
 
     /**
@@ -287,29 +218,9 @@ public final class Arbiter {
         return acknowledger.send(JobStatements.RETRY_LATER, token, delayMicros(delay));
     }
 
-    /**
-     * As {@link #retryLater(FencingToken, Duration)}, in the caller's transaction.
-     *
-     * @deprecated Use the execution's {@code retryLater}, which throws if the claim is lost.
-     */
-    @Deprecated(since = "0.3.0")
-    public Acknowledgement retryLater(Connection connection, FencingToken token, Duration delay) throws SQLException {
-        return acknowledger.send(connection, JobStatements.RETRY_LATER, token, delayMicros(delay));
-    }
-
     /** Releases the job, which can be claimed again immediately. */
     public Acknowledgement release(FencingToken token) throws SQLException {
         return acknowledger.send(JobStatements.RELEASE, token);
-    }
-
-    /**
-     * As {@link #release(FencingToken)}, in the caller's transaction.
-     *
-     * @deprecated Use the execution's {@code release}, which throws if the claim is lost.
-     */
-    @Deprecated(since = "0.3.0")
-    public Acknowledgement release(Connection connection, FencingToken token) throws SQLException {
-        return acknowledger.send(connection, JobStatements.RELEASE, token);
     }
 
     /**
@@ -331,21 +242,6 @@ public final class Arbiter {
      */
     public Acknowledgement confirm(Connection connection, FencingToken token) throws SQLException {
         return acknowledger.confirm(connection, token);
-    }
-
-    /**
-     * As {@link Execution#inTransaction}, for a claim that is not being run by a {@link LeaseKeeper}.
-     *
-     * @throws FencedOutException if the claim is not current; the transaction is rolled back
-     * @throws OutcomeUnknownException if the answer to the commit was lost, and it may have taken effect
-     * @deprecated Run the claim with a {@link LeaseKeeper}, which renews it, and use {@link Execution#inTransaction}.
-     */
-    @Deprecated(since = "0.3.0")
-    @CanIgnoreReturnValue
-    public <T extends @Nullable Object, X extends Exception> T inTransaction(
-            DataSource pool, FencingToken token, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        return Fences.<T, X>run(
-                fences.newFence(token, Optional.empty()), pool, OptionalInt.empty(), FencedTransaction.asBody(work));
     }
 
     /**
@@ -379,8 +275,11 @@ public final class Arbiter {
         return OwnWork.inOwnStatement(dataSource, connection -> statements.status(connection, job));
     }
 
-    // The other public classes get their internal parts from the following methods. Internal classes never see an
-    // arbiter.
+    // The other public classes get their internal parts from the following methods.
+
+    JobStore store() {
+        return store;
+    }
 
     Claimer claimer() {
         return claimer;
@@ -388,10 +287,6 @@ public final class Arbiter {
 
     Acknowledger acknowledger() {
         return acknowledger;
-    }
-
-    Fences fences() {
-        return fences;
     }
 
     Epochs epochs() {

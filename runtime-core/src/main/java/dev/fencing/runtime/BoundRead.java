@@ -2,7 +2,6 @@ package dev.fencing.runtime;
 
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
-import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.RetryableFailure;
 import dev.fencing.runtime.internal.rows.Bindings;
 import dev.fencing.runtime.internal.rows.NamedSql;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link FencedRead} with its token and parameter values. Not thread-safe. */
@@ -58,11 +56,6 @@ public final class BoundRead {
         return values.stream().findFirst();
     }
 
-    /** Reads at most one row in a transaction of its own. The read must be from {@link FencedRead#stamping}. */
-    public <T> Optional<T> one(DataSource dataSource, RowMapper<T> mapper) throws SQLException {
-        return inOwnTransaction(dataSource, connection -> one(connection, mapper));
-    }
-
     /**
      * Reads the rows, in no particular order, and locks them until the caller's transaction ends.
      *
@@ -79,19 +72,6 @@ public final class BoundRead {
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
         }
-    }
-
-    /** Reads the rows in a transaction of its own. The read must be from {@link FencedRead#stamping}. */
-    public <T> List<T> list(DataSource dataSource, RowMapper<T> mapper) throws SQLException {
-        return inOwnTransaction(dataSource, connection -> list(connection, mapper));
-    }
-
-    private <T> T inOwnTransaction(DataSource dataSource, Jdbc.Work<T> work) throws SQLException {
-        if (stamp.isEmpty()) {
-            throw new IllegalStateException(
-                    "The lock would end before the write. Pass the Connection of the writing transaction, or use FencedRead.stamping.");
-        }
-        return OwnWork.inOwnTransaction(dataSource, work);
     }
 
     private <T> List<T> read(Connection connection, Dialect dialect, RowMapper<T> mapper) throws SQLException {

@@ -69,7 +69,7 @@ public final class BoundStatement {
      * @throws FencedOutException if the statement is bound to an execution and was rejected
      * @throws ExecutionCancelledException if it is bound to a cancelled execution
      * @throws IllegalStateException if a parameter is not set, a matching row with an acceptable epoch was not written,
-     *     or a bulk write or assertion is run in auto-commit mode
+     *     or a bulk write is run in auto-commit mode
      */
     @CheckReturnValue
     public WriteOutcome execute(Connection connection) throws SQLException {
@@ -98,7 +98,7 @@ public final class BoundStatement {
         Dialect dialect = Dialect.of(connection);
         UpdateCountInterpreter interpreter =
                 new UpdateCountInterpreter(connection, dialect, statement, bindings, expected);
-        return statement.kind() == Write.Kind.ASSERTION ? interpreter.checkAssertion() : interpreter.run();
+        return interpreter.run();
     }
 
     private void requireComplete() {

@@ -1,6 +1,5 @@
 package dev.fencing.runtime;
 
-import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -12,7 +11,6 @@ import java.lang.annotation.Target;
  * <p>Error Prone's {@code CheckReturnValue} check recognises this annotation by its simple name, so no dependency is
  * needed.
  */
-@Documented
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.METHOD, ElementType.TYPE})
-public @interface CheckReturnValue {}
+@interface CheckReturnValue {}

@@ -31,13 +31,8 @@ public final class Claim {
         return token().jobId();
     }
 
-    /** Returns the duration of the lease. */
-    public Duration lease() {
-        return lease.length();
-    }
-
     /** Returns the time left on the original lease, ignoring renewals. Negative after it expires. */
-    public Duration remaining() {
+    Duration remaining() {
         return lease.deadline().remaining();
     }
 
@@ -59,7 +54,7 @@ public final class Claim {
     @Override
     public String toString() {
         long left = remaining().toMillis();
-        return token() + ", its lease of " + lease().toMillis() + " ms "
+        return token() + ", its lease of " + lease.length().toMillis() + " ms "
                 + (left < 0 ? "ran out " + -left + " ms ago" : "has " + left + " ms left");
     }
 }

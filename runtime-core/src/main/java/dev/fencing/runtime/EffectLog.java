@@ -55,14 +55,14 @@ public final class EffectLog {
      *     effect
      */
     @CheckReturnValue
-    public boolean record(Connection connection, FencingToken token, String step) throws SQLException {
+    boolean record(Connection connection, FencingToken token, String step) throws SQLException {
         arbiter.confirm(connection, token).orThrow();
         return insert(connection, token, step);
     }
 
     /** As {@link #record(Connection, FencingToken, String)}. A lost claim cancels the execution. */
     @CheckReturnValue
-    public boolean record(Connection connection, Execution execution, String step) throws SQLException {
+    boolean record(Connection connection, Execution execution, String step) throws SQLException {
         execution.confirm(connection);
         return insert(connection, execution.token(), step);
     }

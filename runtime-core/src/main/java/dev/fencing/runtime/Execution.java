@@ -59,26 +59,16 @@ public final class Execution {
         return claim.token();
     }
 
-    /** Returns the time left on the lease, including renewals, by the local monotonic clock. */
-    public Duration remaining() {
-        return kept.renewal().deadline().remaining();
-    }
-
     /**
      * Returns whether the execution was cancelled, which is permanent. If the lease has expired by the local clock, as
      * after a process pause, this first attempts a renewal.
      */
     public boolean isCancelled() {
-        kept.renewal().verifyIfLapsed();
-        return cancellation.reason().isPresent();
+        return kept.isCancelled();
     }
 
-    /**
-     * Returns the reason for the cancellation, if any.
-     *
-     * @see #isCancelled()
-     */
-    public Optional<ExecutionCancelledException> cancellation() {
+    /** Returns the reason for the cancellation, if any. It attempts no renewal. */
+    Optional<ExecutionCancelledException> cancellation() {
         return cancellation.reason();
     }
 
@@ -130,42 +120,6 @@ public final class Execution {
         }
         return Fences.<T, X>run(
                 newRunningJob().newFence(), dataSource, OptionalInt.of(isolation), FencedTransaction.asBody(work));
-    }
-
-    /**
-     * For framework integrations: returns a fence for one transaction that the framework is about to begin.
-     *
-     * @throws ExecutionCancelledException if the claim was lost
-     */
-    @CheckReturnValue
-    public TransactionFence newFence() {
-        return new TransactionFence(newRunningJob().newFence());
-    }
-
-    /**
-     * For framework integrations: runs the work in the caller's transaction, then checks the claim and locks it until
-     * that transaction ends. The caller presents the epoch to any guards, commits if this method returns, and <b>must
-     * roll back if it throws</b>. Unlike with {@link #newFence}, the session is not marked, so a worker that takes the
-     * job over cannot end it to free its locks.
-     *
-     * @throws ExecutionCancelledException if the claim was lost
-     * @throws IllegalStateException if the connection is in auto-commit mode
-     * @deprecated Use {@link FencingDataSource#runFenced}, which fences the transactions of any framework, or
-     *     {@link #newFence}.
-     */
-    @Deprecated(since = "0.3.0")
-    public <T extends @Nullable Object, X extends Exception> T joinTransaction(
-            Connection connection, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        throwIfCancelled();
-        try {
-            return arbiter.fences().<T, X>join(connection, token(), body -> {
-                T result = FencedTransaction.asBody(work).run(body);
-                cancellation.throwIfCancelled();
-                return result;
-            });
-        } catch (FencedOutException refused) {
-            throw kept.cancelIfOwn(refused);
-        }
     }
 
     /** As {@link #inTransaction}, for work without a result. */
@@ -232,27 +186,6 @@ public final class Execution {
     }
 
     /**
-     * Completes the job and claims the next due one in a single transaction; see {@link Arbiter#completeAndClaimNext}.
-     *
-     * @return the claim to run after this execution, or empty if no job is due
-     * @throws FencedOutException if the claim was lost
-     */
-    public Optional<Claim> completeAndClaimNext(String worker, Duration lease) throws SQLException {
-        throwIfCancelled();
-        Optional<Claim> next = Optional.empty();
-        try {
-            next = arbiter.claimer()
-                    .after(claim.issued())
-                    .completeAndClaimNext(token(), worker, lease)
-                    .map(Claim::new);
-        } catch (FencedOutException refused) {
-            cancellation.cancel(refused);
-        }
-        cancellation.throwIfCancelled();
-        return next;
-    }
-
-    /**
      * Marks the job as permanently failed, in the caller's transaction.
      *
      * @throws FencedOutException if the claim was lost
@@ -316,7 +249,7 @@ public final class Execution {
     }
 
     RunningJob newRunningJob() {
-        return arbiter.fences().newJob(kept, this);
+        return new Fences(arbiter.store(), arbiter.takeover()).newJob(kept, this);
     }
 
     /**

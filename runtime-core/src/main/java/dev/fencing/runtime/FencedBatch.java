@@ -27,7 +27,7 @@ public final class FencedBatch {
     private final List<Bindings> entries = new ArrayList<>();
 
     FencedBatch(Write statement, FencingToken token, WriteHooks hooks) {
-        if (statement.kind() == Write.Kind.BULK || statement.kind() == Write.Kind.ASSERTION) {
+        if (statement.kind() == Write.Kind.BULK) {
             throw new IllegalArgumentException("Only single-row writes can be batched: " + statement);
         }
         this.statement = statement;

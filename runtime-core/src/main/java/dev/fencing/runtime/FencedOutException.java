@@ -69,7 +69,7 @@ public final class FencedOutException extends ExecutionCancelledException {
     }
 
     /** Returns the conflicting epoch, or empty if the claim was lost without a newer one. */
-    public OptionalLong storedEpoch() {
+    OptionalLong storedEpoch() {
         return storedEpoch < 0 ? OptionalLong.empty() : OptionalLong.of(storedEpoch);
     }
 }

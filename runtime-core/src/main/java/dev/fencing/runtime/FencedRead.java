@@ -21,11 +21,7 @@ import java.util.stream.Collectors;
  * <p>A fenced write alone does not prevent a lost update: until the current holder has written a row, the row still
  * accepts older epochs. Immutable; meant for a constant.
  *
- * <p>Before slow work, during which you do not want to hold a lock, use {@code FencedRead.stamping} with a
- * {@code DataSource}. It commits your epoch to the row, so that older claims are refused from then on. That counts as a
- * write, so the table must be reentrant or numbered, with your writes numbered from 1. A stamping read does not keep
- * out writers that leave the epoch unchanged, such as web requests. Neither kind of read protects a row that does not
- * exist.
+ * <p>The lock does not protect a row that does not exist.
  */
 @CheckReturnValue
 public final class FencedRead {
@@ -69,11 +65,10 @@ public final class FencedRead {
      * @throws IllegalArgumentException if the rows allow only one write per claim: they are not reentrant and have no
      *     sequence column
      */
-    public static FencedRead stamping(String columns, FencedRows rows) {
+    static FencedRead stamping(String columns, FencedRows rows) {
         if (!rows.target().isReentrant() && rows.target().sequenceColumn().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "A stamp would use up the one write that " + rows.table()
-                            + " allows per claim. Make the rows reentrant, give them a sequence column, or use FencedRead.locking.");
+            throw new IllegalArgumentException("A stamp would use up the one write that " + rows.table()
+                    + " allows per claim. Make the rows reentrant, or give them a sequence column.");
         }
         return new FencedRead(columns, rows.target(), Optional.of(rows.target().stamp()));
     }

@@ -89,14 +89,6 @@ public final class FencedStatement {
         return new FencedStatement(Write.Kind.INSERT, sql, List.of(FencedRows.ofArbiter(arbiter)));
     }
 
-    /**
-     * Creates a check that locks the rows and verifies that none has a newer epoch, so that a long execution can stop
-     * early. It writes nothing, and cannot detect a newer claim that has not yet written these rows.
-     */
-    public static FencedStatement assertion(FencedRows rows) {
-        return new FencedStatement(Write.Kind.ASSERTION, "", List.of(rows.reentrant()));
-    }
-
     /** Binds the statement to a claim. */
     public BoundStatement bind(FencingToken token) {
         write.requireOrderOf(token);

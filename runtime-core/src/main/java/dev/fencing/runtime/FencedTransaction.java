@@ -47,7 +47,7 @@ public final class FencedTransaction {
 
     private final TransactionBody body;
 
-    private FencedTransaction(TransactionBody body) {
+    FencedTransaction(TransactionBody body) {
         this.body = body;
     }
 

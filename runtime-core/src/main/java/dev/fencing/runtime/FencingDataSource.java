@@ -1,7 +1,7 @@
 package dev.fencing.runtime;
 
-import dev.fencing.runtime.internal.fence.ConnectionFence;
 import dev.fencing.runtime.internal.fence.JdbcProxy;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -151,7 +151,7 @@ public final class FencingDataSource implements DataSource {
     }
 
     /**
-     * For framework integrations: wraps a connection that was borrowed from a pool, or opened, by other means.
+     * Wraps a connection that was borrowed from a pool, or opened, by other means.
      *
      * <p><b>In Quarkus, wrap the driver, not the pool.</b> Hibernate takes its connections from Quarkus's pool itself,
      * and JTA commits them there. A wrapper around the pool sees none of that, so a stale worker would commit, and
@@ -210,22 +210,8 @@ public final class FencingDataSource implements DataSource {
         return JdbcProxy.of(connection, Optional.empty());
     }
 
-    /** For framework integrations: returns whether the connection comes from a wrapper, directly or through others. */
-    public static boolean isWrapped(Connection connection) throws SQLException {
-        return ConnectionFence.of(connection).isPresent();
-    }
-
-    /**
-     * For framework integrations: returns whether the connection's open transaction will check a claim when it commits.
-     * Ask after the transaction's first write, because the fence may begin only then.
-     */
-    public static boolean isFenced(Connection connection) throws SQLException {
-        Optional<ConnectionFence> fence = ConnectionFence.of(connection);
-        return fence.isPresent() && fence.get().innermost().isFenced();
-    }
-
     /** Returns the pool, whose connections are not fenced. */
-    public DataSource pool() {
+    DataSource pool() {
         return pool;
     }
 
@@ -237,7 +223,7 @@ public final class FencingDataSource implements DataSource {
      */
     public <X extends Exception> void runFenced(Execution execution, Task<X> task) throws SQLException, X {
         execution.throwIfCancelled();
-        WriteScope scope = WriteScope.job(execution);
+        ThreadScope scope = ThreadScope.job(execution.newRunningJob());
         try (scope) {
             task.run();
         } catch (Exception failure) {

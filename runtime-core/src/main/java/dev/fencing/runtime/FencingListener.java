@@ -36,7 +36,7 @@ public interface FencingListener {
     /** A database session that may block a job's new holder could not be ended. */
     default void takeoverBlocked(BlockingSession session) {}
 
-    /** A job was {@linkplain NamedLeases#declare declared}. It may not have run yet. */
+    /** A {@code @FencedJob} method was found. It may not have run yet. */
     default void declared(String job) {}
 
     /** A job has taken its named lease and begins to run. {@link #ran} follows, with a duration that is not zero. */

@@ -45,19 +45,6 @@ public final class FencingToken {
         return counter;
     }
 
-    /**
-     * Returns whether this token's claim came after the other's.
-     *
-     * @throws IllegalArgumentException if the tokens are from different counters
-     */
-    public boolean isNewerThan(FencingToken other) {
-        if (!counter.equals(other.counter)) {
-            throw new IllegalArgumentException("Epochs of different counters cannot be compared: " + this + " and "
-                    + other + ". Use a shared counter for rows that several jobs write.");
-        }
-        return epoch > other.epoch;
-    }
-
     @Override
     public boolean equals(Object object) {
         return object instanceof FencingToken other

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * One call of a job under a named lease, as a {@link FencingListener} receives it.
  *
- * @param job the name under which the job was {@linkplain NamedLeases#declare declared}, or else that of its lease
+ * @param job the name as it is written in {@code @FencedJob}, or else that of the lease
  * @param duration how long the job ran; zero if it was skipped, or failed to take its lease
  */
 public record JobRun(String job, Outcome outcome, Duration duration) {

@@ -61,11 +61,11 @@ public final class LeaseKeeper implements AutoCloseable {
     private LeaseKeeper(Arbiter arbiter, Optional<DataSource> renewalPool) {
         this.arbiter = arbiter;
         Tickets tickets = new Tickets();
-        this.renewals = new Renewals(arbiter.acknowledger(), arbiter.takeover(), tickets, renewalPool, () -> isClosed);
-        this.names = new NameClaimer(arbiter.claimer(), tickets);
+        this.renewals = new Renewals(arbiter.store(), arbiter.takeover(), tickets, renewalPool, () -> isClosed);
+        this.names = new NameClaimer(arbiter.store(), arbiter.claimer(), arbiter.takeover(), tickets);
         this.jobs = new JobRunner<>(
+                arbiter.store(),
                 names,
-                arbiter.acknowledger(),
                 renewals,
                 (claim, maxRunTime, body) -> runWithin(new Claim(claim), maxRunTime, execution -> {
                     body.run(execution);
@@ -148,20 +148,11 @@ public final class LeaseKeeper implements AutoCloseable {
         }
     }
 
-    /**
-     * Ends the calls that {@linkplain NamedLeases#withWait wait} or {@linkplain NamedLeases#withStandby stand by} for a
-     * name, and lets no further call do so. Call it when the application begins to shut down, so that no job starts
-     * then. Running jobs continue, unless they call {@link CurrentJob#stopIfShuttingDown}.
-     */
-    public void stopWaiting() {
-        jobs.stop();
-    }
-
     /** Stops the renewals. Handlers that still run are cancelled when their leases lapse. */
     @Override
     public void close() {
         isClosed = true;
-        stopWaiting();
+        jobs.stop();
         stopIfUnused();
     }
 

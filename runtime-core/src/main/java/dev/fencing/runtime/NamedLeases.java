@@ -1,12 +1,9 @@
 package dev.fencing.runtime;
 
 import dev.fencing.runtime.internal.job.JobSpec;
-import dev.fencing.runtime.internal.job.Origin;
-import dev.fencing.runtime.internal.job.Resumption;
 import dev.fencing.runtime.internal.store.Purge;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -63,9 +60,6 @@ import java.util.OptionalLong;
  *                     tx.completeOnCommit();
  *                 }));
  * }</pre>
- *
- * <p>The {@code with…} methods correspond to the options of {@code @FencedJob}. At shutdown, stop your timer and call
- * {@code keeper.stopWaiting()}, which ends the calls that wait or stand by.
  */
 public final class NamedLeases {
 
@@ -73,7 +67,7 @@ public final class NamedLeases {
     private final Arbiter arbiter;
     private final JobSpec spec;
 
-    private NamedLeases(LeaseKeeper keeper, JobSpec spec) {
+    NamedLeases(LeaseKeeper keeper, JobSpec spec) {
         this.keeper = keeper;
         this.arbiter = keeper.arbiter();
         this.spec = spec;
@@ -113,44 +107,6 @@ public final class NamedLeases {
     }
 
     /**
-     * Returns a copy whose {@link #runIfFree} waits for a name that is held. It runs its task when the name becomes
-     * free or the holder's lease expires. It returns false after this time, and as soon as the holder's success has
-     * started a minimum interval. This suits messages, which a broker redelivers only a few times. It replaces
-     * {@link #withStandby}.
-     *
-     * @throws IllegalArgumentException if the duration is negative
-     */
-    @CheckReturnValue
-    public NamedLeases withWait(Duration limit) {
-        return new NamedLeases(keeper, spec.with(new JobSpec.IfHeld(JobSpec.Mode.WAIT, limit)));
-    }
-
-    /**
-     * Returns a copy whose {@link #runIfFree} stands by if the name is held. The call still returns false at once, and
-     * the keeper watches the name for at most this time. If the holder succeeds, nothing happens. If it dies, pauses
-     * past its lease or fails, one of the instances that stand by runs the task of its latest call on another thread,
-     * and logs any exception. A run gets five attempts in all, with growing pauses. A call that cannot reach the
-     * database throws, and stands by as well. This suits scheduled jobs that must not wait for their next firing. It
-     * replaces {@link #withWait}.
-     *
-     * @throws IllegalArgumentException if the duration is negative
-     */
-    @CheckReturnValue
-    public NamedLeases withStandby(Duration limit) {
-        return new NamedLeases(keeper, spec.with(new JobSpec.IfHeld(JobSpec.Mode.REPEAT_FAILED, limit)));
-    }
-
-    /**
-     * Tells the listeners that a job exists, and returns a copy whose runs they receive under that job's name. Declare
-     * a job that uses many lease names, such as one for each message, so that its metrics are not split by name.
-     */
-    @CheckReturnValue
-    public NamedLeases declare(String job) {
-        arbiter.listener().declared(job);
-        return new NamedLeases(keeper, spec.declaredAs(job, spec.owner()));
-    }
-
-    /**
      * Acquires a name without waiting for a holder whose lease is valid. Pass the claim to {@link LeaseKeeper#run}, or
      * renew and release it through the arbiter.
      *
@@ -179,38 +135,9 @@ public final class NamedLeases {
     }
 
     /**
-     * As {@link #runIfFree}, for an operator: it runs during a minimum interval too, and neither starts nor extends
-     * one. It does not wait or stand by.
-     *
-     * @return whether the task ran; false if the name is held or paused
-     */
-    public boolean runNow(String name, String worker, Duration lease, Task task) throws Exception {
-        Origin origin = new Origin.Resumed(Instant.now(), Resumption.byOperator(JobId.of(name)));
-        return keeper.jobs().run(spec.by(worker, lease), name, origin, task::run);
-    }
-
-    /**
-     * Returns whether the last run under this name has succeeded, and no other has begun. If {@link #runIfFree} has
-     * just returned false, true means that the work is done and its minimum interval has not passed, and false that
-     * another run may be in progress and may still fail.
-     */
-    @CheckReturnValue
-    public boolean isDone(String name) throws SQLException {
-        return keeper.names().read(JobId.of(name)).isDone();
-    }
-
-    /** Returns whether this instance's keeper is running a task under this name. */
-    @CheckReturnValue
-    public boolean isRunningHere(String name) {
-        return keeper.renewals().isRunning(JobId.of(name));
-    }
-
-    /**
      * Deletes the rows of the names that have been free for at least this long, so that a name for each message does
      * not fill the table. A name that is held, or within its minimum interval, stays. A name that is used again gets an
      * epoch above every one that it has had. Jobs can run meanwhile.
-     *
-     * <p>Call it only when all workers run version 0.3.0 or later. Earlier ones would start such a name at epoch 1.
      *
      * <p>The name of a dead worker stays claimed until it is used again, or until {@code arbiter.rescue()} frees it.
      * Names that begin with {@code !fencing:}, such as {@code !fencing:purged}, are reserved for Fencing's own rows.

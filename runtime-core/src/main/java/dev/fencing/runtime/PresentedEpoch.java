@@ -5,8 +5,6 @@ import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.Resets;
 import dev.fencing.runtime.internal.jdbc.RestrictedConnection;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -54,8 +52,6 @@ import java.util.Optional;
  */
 public final class PresentedEpoch implements AutoCloseable {
 
-    private static final Logger LOGGER = System.getLogger(PresentedEpoch.class.getName());
-
     private final Jdbc.Cleanup withdrawal;
 
     private PresentedEpoch(Jdbc.Cleanup withdrawal) {
@@ -63,38 +59,27 @@ public final class PresentedEpoch implements AutoCloseable {
     }
 
     /**
-     * As {@link #on}, but requires a transaction. This form is safe behind PgBouncer in transaction mode.
+     * Presents the token's epoch until this is closed. On PostgreSQL it also ends with the transaction, so it is safe
+     * behind PgBouncer in transaction mode. On the connection of a {@link FencedTransaction} it has no effect.
      *
      * @throws IllegalStateException if the connection is in auto-commit mode
+     * @throws UnsupportedDatabaseException if the database is not supported
      */
     @CheckReturnValue
     public static PresentedEpoch inTransaction(Connection connection, FencingToken token) throws SQLException {
         Jdbc.requireTransaction(connection);
-        return on(connection, token);
-    }
-
-    /**
-     * Presents the token's epoch until this is closed. In a PostgreSQL transaction it also ends with the transaction.
-     * In auto-commit mode it is set on the server session, which a pooler such as PgBouncer shares with other clients:
-     * prefer {@link #inTransaction}. On the connection of a {@link FencedTransaction} it has no effect.
-     *
-     * <p>In auto-commit mode behind such a pooler, the guards could accept the deletes of those other clients.
-     *
-     * @throws UnsupportedDatabaseException if the database is not supported
-     */
-    @CheckReturnValue
-    public static PresentedEpoch on(Connection connection, FencingToken token) throws SQLException {
         if (RestrictedConnection.isView(connection)) {
             return new PresentedEpoch(() -> {});
         }
         Dialect dialect = Dialect.of(connection);
         Optional<String> locally = dialect.presentEpochLocally();
-        if (locally.isPresent() && !connection.getAutoCommit()) {
+        if (locally.isPresent()) {
             Jdbc.execute(connection, locally.get(), token.epoch());
             return new PresentedEpoch(() -> Jdbc.execute(connection, locally.get(), ""));
         }
         Jdbc.execute(connection, dialect.presentEpoch(), token.epoch());
-        return new PresentedEpoch(() -> Resets.orDiscard(connection, () -> withdrawFromSession(connection, dialect)));
+        return new PresentedEpoch(
+                () -> Resets.orDiscard(connection, () -> Jdbc.execute(connection, dialect.withdrawEpoch())));
     }
 
     /**
@@ -110,25 +95,6 @@ public final class PresentedEpoch implements AutoCloseable {
             if (!Failures.isAbortedTransaction(e)) {
                 throw e;
             }
-        }
-    }
-
-    /**
-     * Clears an epoch that was set for the whole session. If the caller has since left auto-commit mode on PostgreSQL,
-     * a rollback would bring the epoch back. The change is then committed, unless that would also commit the caller's
-     * work.
-     */
-    private static void withdrawFromSession(Connection connection, Dialect dialect) throws SQLException {
-        boolean needsCommit = dialect.presentEpochLocally().isPresent() && !connection.getAutoCommit();
-        boolean canCommit = needsCommit && !dialect.hasOpenTransaction(connection);
-        Jdbc.execute(connection, dialect.withdrawEpoch());
-        if (canCommit) {
-            connection.commit();
-        } else if (needsCommit) {
-            LOGGER.log(
-                    Level.WARNING,
-                    "An epoch presented before this transaction stays on the session if the transaction"
-                            + " rolls back. Begin the transaction first, then call PresentedEpoch.inTransaction.");
         }
     }
 }

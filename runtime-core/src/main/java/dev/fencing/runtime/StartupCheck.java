@@ -9,6 +9,7 @@ import dev.fencing.runtime.internal.rows.Writers;
 import dev.fencing.runtime.internal.startup.CounterLag;
 import dev.fencing.runtime.internal.startup.CounterLag.Epochs;
 import dev.fencing.runtime.internal.startup.ServerCheck;
+import dev.fencing.runtime.internal.startup.StartupProblem;
 import dev.fencing.runtime.internal.startup.StorageEngines;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -59,7 +60,7 @@ public final class StartupCheck {
         List<StartupFinding> findings = new ArrayList<>(
                 OwnWork.inOwnStatement(writes, connection -> ServerCheck.run(connection, Dialect.of(connection))));
         // Another engine may fail on the queries of the other checks, and that error would hide this finding.
-        if (findings.stream().anyMatch(StartupFinding.UntestedEngine.class::isInstance)) {
+        if (findings.stream().anyMatch(StartupProblem.UntestedEngine.class::isInstance)) {
             return List.copyOf(findings);
         }
         findings.addAll(OwnWork.inOwnStatement(writes, connection -> checkTables(connection, jobs.schema(), fenced)));
@@ -83,7 +84,7 @@ public final class StartupCheck {
         for (FencedRows rows : fenced) {
             findings.addAll(fenced(connection, dialect, rows));
         }
-        if (counter.isPresent() && findings.stream().noneMatch(StartupFinding.MissingTable.class::isInstance)) {
+        if (counter.isPresent() && findings.stream().noneMatch(StartupProblem.MissingTable.class::isInstance)) {
             warnIfBehind(connection, counter.get(), jobs, fenced);
         }
         Optional<String> engines = dialect.nonTransactionalTables();
@@ -141,8 +142,8 @@ public final class StartupCheck {
             String reason = String.valueOf(e.getMessage());
             return Optional.of(
                     Failures.isDenied(e)
-                            ? new StartupFinding.MissingPrivilege(table, "SELECT", reason)
-                            : new StartupFinding.MissingTable(table, reason));
+                            ? new StartupProblem.MissingPrivilege(table, "SELECT", reason)
+                            : new StartupProblem.MissingTable(table, reason));
         }
     }
 
@@ -153,10 +154,10 @@ public final class StartupCheck {
                 ResultSet rows = statement.executeQuery(sql)) {
             boolean nullable = rows.getMetaData().isNullable(1) == ResultSetMetaData.columnNullable;
             return isEpoch && nullable
-                    ? Optional.of(new StartupFinding.NullableEpoch(table, column))
+                    ? Optional.of(new StartupProblem.NullableEpoch(table, column))
                     : Optional.empty();
         } catch (SQLException e) {
-            return Optional.of(new StartupFinding.MissingColumn(table, column, String.valueOf(e.getMessage())));
+            return Optional.of(new StartupProblem.MissingColumn(table, column, String.valueOf(e.getMessage())));
         }
     }
 
@@ -166,7 +167,7 @@ public final class StartupCheck {
                 connection,
                 dialect.swallowingTriggers(),
                 List.of(table),
-                row -> new StartupFinding.SwallowingTrigger(table, row.getString(1)));
+                row -> new StartupProblem.SwallowingTrigger(table, row.getString(1)));
     }
 
     private static List<StartupFinding> checkKeys(Connection connection, Dialect dialect, JobSchema jobs)
@@ -175,7 +176,7 @@ public final class StartupCheck {
                 connection,
                 Optional.of(dialect.mergingCollation()),
                 List.of(jobs.name(), jobs.idColumn()),
-                row -> new StartupFinding.MergingKeys(jobs.name(), jobs.idColumn(), row.getString(1)));
+                row -> new StartupProblem.MergingKeys(jobs.name(), jobs.idColumn(), row.getString(1)));
     }
 
     private static List<StartupFinding> counter(Connection connection, Dialect dialect, String counter)
@@ -188,7 +189,7 @@ public final class StartupCheck {
                         connection,
                         dialect.unorderedCounter(),
                         List.of(counter),
-                        row -> new StartupFinding.UnorderedCounter(counter, row.getString(1)));
+                        row -> new StartupProblem.UnorderedCounter(counter, row.getString(1)));
     }
 
     /** This is no finding, which would stop an application whose other work is healthy. */
@@ -216,7 +217,7 @@ public final class StartupCheck {
                 connection,
                 dialect.forgetfulCommits(),
                 List.of(),
-                row -> new StartupFinding.ForgetfulCommits(row.getString(1), row.getString(2)));
+                row -> new StartupProblem.ForgetfulCommits(row.getString(1), row.getString(2)));
     }
 
     /** Creates a finding for each row of a query, if the dialect has that query. */
@@ -265,11 +266,11 @@ public final class StartupCheck {
             int[] inserted = batch(connection, "INSERT INTO fencing_probe (n, id) VALUES (?, ?)");
             int[] updated = batch(connection, "UPDATE fencing_probe SET n = ? WHERE id = ?");
             if (Jdbc.update(connection, "UPDATE fencing_probe SET n = 7 WHERE id = 1") == 0) {
-                findings.add(new StartupFinding.ChangedRowsCounted());
+                findings.add(new StartupProblem.ChangedRowsCounted());
             }
             if ((hasEpochTables && Arrays.stream(inserted).anyMatch(count -> count < 0))
                     || Arrays.stream(updated).anyMatch(count -> count < 0)) {
-                findings.add(new StartupFinding.UnreportedBatchCounts());
+                findings.add(new StartupProblem.UnreportedBatchCounts());
             }
         }
         return findings;

@@ -3,8 +3,8 @@ package dev.fencing.runtime;
 import dev.fencing.runtime.internal.fence.ThreadScope;
 
 /**
- * For framework integrations: tells every {@link FencingDataSource} on whose behalf this thread writes, until the scope
- * is closed on the same thread. Applications use {@link FencingDataSource#runFenced} and {@link CurrentJob}.
+ * Tells every {@link FencingDataSource} that this thread writes outside a job, until the scope is closed on the same
+ * thread. Use it where a framework keeps the connection to itself, so that {@link NonJobWrite} cannot be used.
  */
 @CheckReturnValue
 public final class WriteScope implements AutoCloseable {
@@ -14,24 +14,9 @@ public final class WriteScope implements AutoCloseable {
         this.scope = scope;
     }
 
-    /** Fences this thread's commits with the execution's claim. Tasks that are carried from it must end first. */
-    public static WriteScope job(Execution execution) {
-        return new WriteScope(ThreadScope.job(execution.newRunningJob()));
-    }
-
-    /** Marks job code whose commits are not fenced. Guards refuse its writes, even those of a non-job writer. */
-    public static WriteScope unfenced() {
-        return new WriteScope(ThreadScope.unfenced());
-    }
-
     /** Declares this thread's writes as {@linkplain NonJobWrite non-job writes}. It has no effect on job code. */
     public static WriteScope nonJob() {
         return new WriteScope(ThreadScope.nonJob());
-    }
-
-    /** Returns whether this thread is running job code, fenced or not. */
-    public static boolean isInJob() {
-        return ThreadScope.isInJob();
     }
 
     @Override

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Renewals, completions, failures, retries and releases need the job's current epoch. Only a claim changes it. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 @Tag("slow")
 class AcknowledgementTest {
 
@@ -84,7 +83,6 @@ class AcknowledgementTest {
                 .containsIgnoringCase(other.schema)
                 .contains("was not claimed from job table jobs")
                 .containsIgnoringCase(one.schema);
-        assertThatThrownBy(() -> token.isNewerThan(foreign)).isInstanceOf(IllegalArgumentException.class);
         assertThat(one.pooled().arbiter().complete(token).isAccepted())
                 .as("the same database through another pool")
                 .isTrue();
@@ -164,65 +162,10 @@ class AcknowledgementTest {
         assertThat(service.arbiter().complete(token)).isEqualTo(new Acknowledgement.MissingJob(token));
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void severalJobsAreCompletedInOneBatch(TestDatabase database) throws Exception {
-        JobService service = JobService.on(database);
-        service.enqueue(1, 2, 3);
-        FencingToken stale = service.claimAndLapse(1).token();
-        FencingToken current = service.claim(1).token();
-        FencingToken two = service.claim(2).token();
-
-        List<Acknowledgement> answers = service.arbiter().completeAll(List.of(two, stale, current));
-
-        assertThat(answers)
-                .containsExactly(
-                        new Acknowledgement.Accepted(two),
-                        new Acknowledgement.Superseded(stale, 2),
-                        new Acknowledgement.Accepted(current));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void oneJobIsCompletedAndTheNextOneClaimedTogether(TestDatabase database) throws Exception {
-        JobService service = JobService.on(database);
-        service.enqueue(1, 2);
-        Arbiter arbiter = service.arbiter();
-        FencingToken one = service.claim(1).token();
-
-        FencingToken two =
-                arbiter.completeAndClaimNext(one, "w", MINUTE).orElseThrow().token();
-
-        assertThat(two.jobId()).isEqualTo(JobId.of(2));
-        assertThat(two.epoch()).isEqualTo(1);
-        assertThat(service.text("SELECT status FROM jobs WHERE id = 1")).isEqualTo("done");
-        assertThat(arbiter.completeAndClaimNext(two, "w", MINUTE)).isEmpty();
-        assertThat(service.text("SELECT status FROM jobs WHERE id = 2")).isEqualTo("done");
-        service.enqueue(3);
-        assertThat(arbiter.completeAndClaimNext(two, "w", MINUTE))
-                .as("nobody knew whether the last call was committed, so it was repeated")
-                .hasValueSatisfying(claim -> assertThat(claim.jobId()).isEqualTo(JobId.of(3)));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aRefusedCompletionClaimsNoNextJob(TestDatabase database) throws Exception {
-        JobService service = JobService.on(database);
-        service.enqueue(1, 2);
-        FencingToken stale = service.claimAndLapse(1).token();
-        service.claim(1);
-
-        assertThatThrownBy(() -> service.arbiter().completeAndClaimNext(stale, "w", MINUTE))
-                .isInstanceOf(FencedOutException.class)
-                .hasMessage("superseded: job 1 at epoch 1 of jobs was taken over by epoch 2");
-
-        assertThat(service.text("SELECT status FROM jobs WHERE id = 2")).isEqualTo("pending");
-    }
-
     /** Each worker completes its job while the others are claiming their next jobs. */
     @ParameterizedTest
     @EnumSource
-    void concurrentCompleteAndClaimNextRunsEachJobOnce(TestDatabase database) throws Exception {
+    void concurrentWorkersCompleteEachJobOnce(TestDatabase database) throws Exception {
         JobService service = JobService.on(database).pooled();
         service.enqueue(LongStream.rangeClosed(1, 400).toArray());
         Arbiter arbiter = service.arbiter();
@@ -234,7 +177,9 @@ class AcknowledgementTest {
             while (next.isPresent()) {
                 FencingToken token = next.get().token();
                 mine.add(token.jobId());
-                next = ClaimTest.retryIfAborted(() -> arbiter.completeAndClaimNext(token, "w", MINUTE));
+                ClaimTest.retryIfAborted(() -> arbiter.complete(token)).orThrow();
+                next = ClaimTest.retryIfAborted(() -> arbiter.claimDue(1, "w", MINUTE)).stream()
+                        .findFirst();
             }
             return mine;
         });
@@ -251,14 +196,14 @@ class AcknowledgementTest {
         service.enqueue(7);
         FencingToken token = service.claim(7).token();
         assertThatThrownBy(() -> service.inTransaction(connection -> {
-                    service.arbiter().complete(connection, token).orThrow();
+                    Internals.complete(service.arbiter(), connection, token).orThrow();
                     throw new IllegalStateException("handler failed");
                 }))
                 .hasMessage("handler failed");
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("claimed");
 
         service.inTransaction(connection -> {
-            service.arbiter().complete(connection, token).orThrow();
+            Internals.complete(service.arbiter(), connection, token).orThrow();
             return token;
         });
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("done");

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The runtime neither ends a caller's transaction nor misreports its outcome. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 @Tag("slow")
 class CallerTransactionTest {
 
@@ -30,7 +29,7 @@ class CallerTransactionTest {
             keeper.run(
                             service.claim(7),
                             execution -> service.inTransaction(
-                                    connection -> service.arbiter().complete(connection, execution.token())))
+                                    connection -> Internals.complete(service.arbiter(), connection, execution.token())))
                     .orThrow();
             keeper.run(service.claim(8), execution -> service.arbiter().complete(execution.token()))
                     .orThrow();
@@ -120,7 +119,7 @@ class CallerTransactionTest {
             pool.setConnectionInitSql("SELECT 1");
             Arbiter arbiter = Arbiter.of(pool, JobTable.of("jobs"));
             FencingToken token = arbiter.claimDue(1, "w", MINUTE).get(0).token();
-            arbiter.inTransaction(pool, token, tx -> JobService.increment(tx, "A"));
+            Internals.inTransaction(arbiter, pool, token, tx -> JobService.increment(tx, "A"));
             arbiter.complete(token).orThrow();
         }
         assertThat(service.quantity()).isEqualTo(11);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.operations.EpochReset;
 import dev.fencing.runtime.internal.store.ClaimScanCursor;
 import java.sql.Connection;
 import java.sql.SQLTransactionRollbackException;
@@ -56,10 +57,9 @@ class ClaimTest {
         service.lapse(7);
         FencingToken third = service.arbiter().claimDue(1, "c", MINUTE).get(0).token();
 
+        assertThat(first.epoch()).isOne();
         assertThat(second.epoch()).isEqualTo(2);
         assertThat(third.epoch()).isEqualTo(3);
-        assertThat(third.isNewerThan(second)).isTrue();
-        assertThat(first.isNewerThan(second)).isFalse();
     }
 
     @ParameterizedTest
@@ -237,7 +237,7 @@ class ClaimTest {
         arbiter.renew(token, MINUTE).orThrow();
         service.lapse(7);
         assertThat(arbiter.rescue()).isEqualTo(1);
-        assertThat(EpochReset.of(arbiter).run(JobId.of(7))).isEqualTo(1_000_000_002);
+        assertThat(EpochReset.of(arbiter).runAll()).isEqualTo(1_000_000_002);
         arbiter.complete(service.claim(7).token()).orThrow();
 
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("done");

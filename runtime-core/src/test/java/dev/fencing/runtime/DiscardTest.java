@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** MySQL's driver runs no statement while a streaming result is open, so such a connection cannot be reset. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 class DiscardTest {
 
     @Test
@@ -23,7 +22,7 @@ class DiscardTest {
         JobService service = JobService.withJobAndItem(TestDatabase.MYSQL_DRIVER);
         FencingToken token = service.claim(7).token();
         try (HikariDataSource pool = service.pool(1)) {
-            assertThatThrownBy(() -> service.arbiter().inTransaction(pool, token, tx -> {
+            assertThatThrownBy(() -> Internals.inTransaction(service.arbiter(), pool, token, tx -> {
                         JobService.increment(tx, "A");
                         stream(tx.connection());
                         throw new IOException();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.operations.EpochReset;
 import dev.fencing.runtime.internal.store.Claims;
 import java.sql.Connection;
 import java.time.Duration;
@@ -31,12 +32,12 @@ class EpochResetTest {
         FencingToken behind = service.claim(7).token();
         assertThat(service.set(behind, 1)).isInstanceOf(WriteOutcome.FencedOut.class);
 
-        long epoch = EpochReset.of(service.arbiter()).rows(ROW_A).run(JobId.of(7));
+        long epoch = EpochReset.of(service.arbiter()).rows(ROW_A).runAll();
 
         assertThat(epoch).isEqualTo(1_000_000_040);
         assertThat(service.number("SELECT lease_epoch FROM jobs")).isEqualTo(1_000_000_040);
         assertThat(service.numbers("SELECT writer_epoch FROM inventory ORDER BY sku"))
-                .containsExactly(1_000_000_040L, 0L);
+                .containsExactly(40L, 0L);
         assertThat(service.arbiter().complete(behind)).isEqualTo(new Acknowledgement.Superseded(behind, 1_000_000_040));
         FencingToken next = service.claim(7).token();
         assertThat(next.epoch()).isEqualTo(1_000_000_041);
@@ -52,8 +53,8 @@ class EpochResetTest {
         service.arbiter().complete(service.claim(7).token()).orThrow();
         service.execute("UPDATE jobs SET lease_epoch = 9");
 
-        assertThat(EpochReset.of(service.arbiter()).rows(ROW_A).run(JobId.of(7)))
-                .isEqualTo(1_000_000_009);
+        Arbiter shared = Arbiter.of(service.dataSource, service.sharedCounter());
+        assertThat(EpochReset.of(shared).rows(ROW_A).runAll()).isEqualTo(1_000_000_009);
 
         assertThat(service.number("SELECT writer_epoch FROM inventory")).isEqualTo(1_000_000_009);
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("done");
@@ -70,13 +71,13 @@ class EpochResetTest {
                 arbiter.claim(JobId.of(1), "w", MINUTE).orElseThrow().token();
         service.execute("UPDATE inventory SET writer_epoch = 100");
 
-        long epoch = EpochReset.of(arbiter).rows(FencedRows.of("inventory")).runShared();
+        long epoch = EpochReset.of(arbiter).rows(FencedRows.of("inventory")).runAll();
 
         assertThat(epoch).isEqualTo(1_000_000_100);
         assertThat(arbiter.complete(holder)).isEqualTo(new Acknowledgement.Superseded(holder, 1_000_000_100));
         assertThat(arbiter.claim(JobId.of(2), "w", MINUTE).orElseThrow().token().epoch())
                 .isEqualTo(1_000_000_101);
-        assertThat(EpochReset.of(arbiter).gap(1).runShared()).isEqualTo(1_000_000_102);
+        assertThat(EpochReset.of(arbiter).gap(1).runAll()).isEqualTo(1_000_000_102);
     }
 
     @ParameterizedTest
@@ -88,14 +89,12 @@ class EpochResetTest {
         assertThatThrownBy(() -> EpochReset.of(service.arbiter())
                         .rows(ROW_A)
                         .rows(FencedRows.of("no_such_table"))
-                        .run(JobId.of(7)))
+                        .runAll())
                 .isInstanceOf(java.sql.SQLException.class);
         assertThat(service.number("SELECT lease_epoch FROM jobs")).isZero();
         assertThat(service.number("SELECT writer_epoch FROM inventory")).isZero();
-        assertThatThrownBy(() -> EpochReset.of(service.arbiter()).run(JobId.of(8)))
-                .hasMessage("There is no job 8 in jobs.");
         assertThatThrownBy(() -> EpochReset.of(service.arbiter()).rows(JobService.STOCK))
-                .hasMessageContaining("only parameter allowed in a reset is :job");
+                .hasMessageContaining("can have no parameter");
     }
 
     @ParameterizedTest
@@ -106,7 +105,7 @@ class EpochResetTest {
         service.stock("A", 10);
         service.execute("UPDATE inventory SET writer_epoch = " + Long.MAX_VALUE);
 
-        assertThatThrownBy(() -> EpochReset.of(service.arbiter()).rows(ROW_A).run(JobId.of(7)))
+        assertThatThrownBy(() -> EpochReset.of(service.arbiter()).rows(ROW_A).runAll())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("would overflow");
         assertThat(service.number("SELECT lease_epoch FROM jobs")).isZero();

@@ -7,9 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -127,44 +124,6 @@ class ExecutionEndingTest {
                     .isInstanceOf(FencedOutException.class);
         }
         assertThat(service.arbiter().complete(current).isAccepted()).isTrue();
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void eachExecutionClaimsTheNextJob(TestDatabase database) throws Exception {
-        JobService service = JobService.on(database);
-        service.enqueue(1, 2, 3);
-        List<JobId> run = new ArrayList<>();
-        try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
-            Optional<Claim> next = Optional.of(service.claim(1));
-            while (next.isPresent()) {
-                next = keeper.run(next.get(), execution -> {
-                    run.add(execution.token().jobId());
-                    return execution.completeAndClaimNext("worker", MINUTE);
-                });
-            }
-        }
-        assertThat(run).containsExactlyInAnyOrder(JobId.of(1), JobId.of(2), JobId.of(3));
-        assertThat(service.number("SELECT COUNT(*) FROM jobs WHERE status = 'done'"))
-                .isEqualTo(3);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aSupersededExecutionClaimsNoNextJob(TestDatabase database) throws Exception {
-        JobService service = JobService.on(database);
-        service.enqueue(7, 8);
-        Claim stale = service.claimAndLapse(7);
-        service.claim(7);
-        try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
-            assertThatThrownBy(() -> keeper.run(stale, execution -> {
-                        Throwable refused = catchThrowable(() -> execution.completeAndClaimNext("worker", MINUTE));
-                        assertThat(execution.cancellation()).containsSame((FencedOutException) refused);
-                        return "went on";
-                    }))
-                    .isInstanceOf(FencedOutException.class);
-        }
-        assertThat(service.text("SELECT status FROM jobs WHERE id = 8")).isEqualTo("pending");
     }
 
     @ParameterizedTest

@@ -206,7 +206,7 @@ class ExecutionTest {
         try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
             assertThat(keeper.<Boolean>run(kept, execution -> {
                         execution.throwIfCancelled();
-                        return execution.remaining().isNegative();
+                        return Internals.remaining(execution).isNegative();
                     }))
                     .as("nobody took the job, and the renewal said so")
                     .isFalse();

@@ -9,13 +9,14 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** No other write can come between a fenced read and the write that is computed from its result. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 class FencedReadTest {
 
     private static final FencedRead LOCK = FencedRead.locking("quantity", JobService.STOCK);
@@ -57,14 +58,13 @@ class FencedReadTest {
         Claim stale = service.claimAndLapse(7);
         FencingToken current = service.claim(7).token();
 
-        assertThat(STAMP.bind(current).set("sku", "A").one(service.dataSource, QUANTITY))
-                .contains(10);
+        assertThat(one(service, STAMP.bind(current).set("sku", "A"))).contains(10);
         assertThat(service.set(stale.token(), 15)).isInstanceOf(WriteOutcome.FencedOut.class);
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
             assertThatThrownBy(() -> keeper.run(
                             stale,
                             execution -> catchThrowable(
-                                    () -> STAMP.bind(execution).set("sku", "A").one(service.dataSource, QUANTITY))))
+                                    () -> one(service, STAMP.bind(execution).set("sku", "A")))))
                     .isInstanceOf(FencedOutException.class)
                     .hasMessageContaining("[sku=A] is at epoch 2");
         }
@@ -82,7 +82,7 @@ class FencedReadTest {
         FencedRead all = FencedRead.stamping(
                 "quantity", JobService.STOCK.sequenceColumn("writer_seq").where("quantity > 0 -- in stock"));
 
-        assertThat(all.bind(token).list(service.dataSource, QUANTITY)).containsExactlyInAnyOrder(10, 20);
+        assertThat(list(service, all.bind(token))).containsExactlyInAnyOrder(10, 20);
         JobService.SET_NUMBERED
                 .bind(token)
                 .set("sku", "A")
@@ -90,11 +90,10 @@ class FencedReadTest {
                 .set("seq", 1)
                 .execute(service.dataSource)
                 .orThrow();
-        assertThat(all.bind(token).list(service.dataSource, QUANTITY)).containsExactlyInAnyOrder(1, 20);
+        assertThat(list(service, all.bind(token))).containsExactlyInAnyOrder(1, 20);
         assertThat(service.numbers("SELECT writer_seq FROM inventory WHERE writer_epoch = 1 ORDER BY sku"))
                 .containsExactly(1L, 0L);
-        assertThatThrownBy(() -> all.bind(token).one(service.dataSource, QUANTITY))
-                .hasMessageContaining("2 rows match");
+        assertThatThrownBy(() -> one(service, all.bind(token))).hasMessageContaining("2 rows match");
     }
 
     @ParameterizedTest
@@ -129,12 +128,19 @@ class FencedReadTest {
         try (Connection autoCommit = service.dataSource.getConnection()) {
             assertThatThrownBy(() -> read.one(autoCommit, QUANTITY)).hasMessageContaining("setAutoCommit(false)");
         }
-        assertThatThrownBy(() -> read.one(service.dataSource, QUANTITY)).hasMessageContaining("lock would end");
         assertThatThrownBy(() -> FencedRead.stamping("quantity", JobService.STOCK))
                 .hasMessageContaining("reentrant");
         assertThatThrownBy(() -> FencedRead.locking("quantity", JobService.STOCK.sharedCounter("job_epoch"))
                         .bind(token))
                 .hasMessageContaining("shared counter");
+    }
+
+    private static Optional<Integer> one(JobService service, BoundRead read) throws SQLException {
+        return service.inTransaction(connection -> read.one(connection, QUANTITY));
+    }
+
+    private static List<Integer> list(JobService service, BoundRead read) throws SQLException {
+        return service.inTransaction(connection -> read.list(connection, QUANTITY));
     }
 
     private static void increment(Arbiter arbiter, FencingToken token, boolean stamps) throws SQLException {
@@ -154,7 +160,7 @@ class FencedReadTest {
                     .set("quantity", quantity + 1)
                     .execute(connection)
                     .orThrow();
-            arbiter.complete(connection, token).orThrow();
+            Internals.complete(arbiter, connection, token).orThrow();
             connection.commit();
         }
     }

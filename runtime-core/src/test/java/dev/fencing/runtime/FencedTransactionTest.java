@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A fenced transaction commits if and only if its claim is current. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 class FencedTransactionTest {
 
     @ParameterizedTest
@@ -97,8 +96,8 @@ class FencedTransactionTest {
                         return increment(tx, "A");
                     }));
         }
-        assertThatThrownBy(() ->
-                        service.arbiter().inTransaction(service.dataSource, claim.token(), tx -> increment(tx, "A")))
+        assertThatThrownBy(() -> Internals.inTransaction(
+                        service.arbiter(), service.dataSource, claim.token(), tx -> increment(tx, "A")))
                 .isInstanceOf(FencedOutException.class);
         assertThat(service.quantity()).isEqualTo(11);
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("pending");
@@ -108,18 +107,13 @@ class FencedTransactionTest {
     @EnumSource
     void theJobCannotEndOutsideAnOpenTransaction(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
-        service.enqueue(8);
-        FencingToken neighbour = service.claim(8).token();
         Arbiter arbiter = service.arbiter();
         List<NamedLeases.Task> endings = List.of(
                 Execution::complete,
                 Execution::fail,
                 Execution::release,
                 execution -> execution.retryLater(MINUTE),
-                execution -> execution.completeAndClaimNext("w", MINUTE),
                 execution -> arbiter.complete(execution.token()).orThrow(),
-                execution -> arbiter.completeAll(List.of(neighbour, execution.token()))
-                        .forEach(Acknowledgement::orThrow),
                 execution -> execution.runInTransaction(service.dataSource, FencedTransaction::completeOnCommit),
                 execution ->
                         execution.runInTransaction(service.dataSource, inner -> execution.complete(inner.connection())),
@@ -138,7 +132,7 @@ class FencedTransactionTest {
                             .isInstanceOf(IllegalStateException.class)
                             .hasMessageContaining("tx.completeOnCommit()");
                     assertThat(service.number("SELECT COUNT(*) FROM jobs WHERE status = 'claimed'"))
-                            .isEqualTo(2);
+                            .isOne();
                 }
                 return execution.inTransaction(service.dataSource, tx -> increment(tx, "A"));
             });
@@ -151,10 +145,11 @@ class FencedTransactionTest {
     void theClaimIsStillCheckedIfASavepointUndoesTheCompletion() throws Exception {
         JobService service = JobService.withJobAndItem(TestDatabase.POSTGRESQL);
         Arbiter arbiter = service.arbiter();
-        assertThatThrownBy(() -> arbiter.inTransaction(
-                        service.dataSource, service.claimAndLapse(7).token(), tx -> {
+        assertThatThrownBy(() -> Internals.inTransaction(
+                        arbiter, service.dataSource, service.claimAndLapse(7).token(), tx -> {
                             Savepoint savepoint = tx.connection().setSavepoint();
-                            arbiter.complete(tx.connection(), tx.token()).orThrow();
+                            Internals.complete(arbiter, tx.connection(), tx.token())
+                                    .orThrow();
                             tx.connection().rollback(savepoint);
                             service.claim(7);
                             return increment(tx, "A");
@@ -168,8 +163,8 @@ class FencedTransactionTest {
     void theBodyCannotEndTheTransactionOrKeepItsConnection(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
         List<Connection> kept = new ArrayList<>();
-        assertThatThrownBy(() -> service.arbiter()
-                        .inTransaction(service.dataSource, service.claim(7).token(), tx -> {
+        assertThatThrownBy(() -> Internals.inTransaction(
+                        service.arbiter(), service.dataSource, service.claim(7).token(), tx -> {
                             try (Connection connection = tx.connection();
                                     Statement statement = connection.createStatement();
                                     ResultSet row = statement.executeQuery("SELECT 1")) {
@@ -201,7 +196,7 @@ class FencedTransactionTest {
     void aRenewalDoesNotWaitForTheWork(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
         Arbiter arbiter = service.arbiter();
-        arbiter.inTransaction(service.dataSource, service.claim(7).token(), tx -> {
+        Internals.inTransaction(arbiter, service.dataSource, service.claim(7).token(), tx -> {
                     increment(tx, "A");
                     return arbiter.renew(tx.token(), MINUTE);
                 })

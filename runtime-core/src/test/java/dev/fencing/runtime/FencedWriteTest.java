@@ -218,14 +218,11 @@ class FencedWriteTest {
         FencedStatement all = FencedStatement.bulk(
                 "UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE quantity > 0 AND writer_epoch < :epoch",
                 FencedRows.of("inventory").ofOneJob().where("quantity > 0"));
-        FencedStatement assertion = FencedStatement.assertion(JobService.STOCK);
         try (Connection connection = service.dataSource.getConnection()) {
             connection.setAutoCommit(true);
             assertThatThrownBy(() -> all.bind(token).expect(2).execute(connection))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("is in auto-commit mode");
-            assertThatThrownBy(() -> assertion.bind(token).set("sku", "A").execute(connection))
-                    .isInstanceOf(IllegalStateException.class);
             assertThatThrownBy(() -> JobService.SET
                             .batch(token)
                             .add(Map.of("quantity", 1, "sku", "A"))
@@ -238,11 +235,12 @@ class FencedWriteTest {
     @ParameterizedTest
     @EnumSource
     void aCommentAtTheEndOfTheConditionDoesNotHideTheLock(TestDatabase database) throws Exception {
-        FencedStatement assertion = FencedStatement.assertion(JobService.STOCK.where("sku = :sku -- one item"));
+        FencedRead read = FencedRead.locking("quantity", JobService.STOCK.where("sku = :sku -- one item"));
         JobService service = JobService.withJobAndItem(database);
         FencingToken token = service.claim(7).token();
         try (Connection connection = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
-            assertion.bind(token).set("sku", "A").execute(connection).orThrow();
+            assertThat(read.bind(token).set("sku", "A").one(connection, row -> row.getInt(1)))
+                    .isPresent();
 
             assertThat(service.numbers("SELECT quantity FROM inventory FOR UPDATE SKIP LOCKED"))
                     .isEmpty();
@@ -250,37 +248,11 @@ class FencedWriteTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void anAssertionChecksTheEpochAndLocksTheRow(TestDatabase database) throws Exception {
-        FencedStatement assertion = FencedStatement.assertion(JobService.STOCK);
-        JobService service = JobService.on(database);
-        service.enqueue(7);
-        service.stock("A", 10);
-        FencingToken stale = service.claimAndLapse(7).token();
-        FencingToken current = service.claim(7).token();
-        try (Connection connection = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
-            assertThat(assertion.bind(stale).set("sku", "A").execute(connection).isApplied())
-                    .isTrue();
-            connection.commit();
-            service.set(current, 5).orThrow();
-            assertThat(assertion.bind(stale).set("sku", "A").execute(connection))
-                    .isInstanceOf(WriteOutcome.FencedOut.class);
-            assertThat(assertion
-                            .bind(current)
-                            .set("sku", "A")
-                            .execute(connection)
-                            .isApplied())
-                    .isTrue();
-            connection.rollback();
-        }
-    }
-
     /** InnoDB's plain reads use the snapshot of the transaction's first read; a locking read does not. */
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
-    void anAssertionSeesAnEpochNewerThanItsSnapshot(TestDatabase database) throws Exception {
-        FencedStatement assertion = FencedStatement.assertion(JobService.STOCK);
+    void aLockingReadSeesAnEpochNewerThanItsSnapshot(TestDatabase database) throws Exception {
+        FencedRead read = FencedRead.locking("quantity", JobService.STOCK);
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -288,8 +260,8 @@ class FencedWriteTest {
         try (Connection connection = service.transaction(Connection.TRANSACTION_REPEATABLE_READ)) {
             Jdbc.execute(connection, "SELECT * FROM inventory");
             service.set(service.claim(7).token(), 5).orThrow();
-            assertThat(assertion.bind(stale).set("sku", "A").execute(connection))
-                    .isInstanceOf(WriteOutcome.FencedOut.class);
+            assertThatThrownBy(() -> read.bind(stale).set("sku", "A").one(connection, row -> row.getInt(1)))
+                    .isInstanceOf(FencedOutException.class);
             connection.rollback();
         }
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.fencing.fixtures.database.Intercepted;
+import dev.fencing.runtime.internal.fence.ConnectionFence;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.testing.TestClaims;
 import java.io.IOException;
@@ -108,9 +109,9 @@ class FencingDataSourceTest {
         Jdbc.Cleanup write = () -> use(FencingDataSource.of(plain(dataSource)), connection -> {
             connection.setAutoCommit(false);
             Jdbc.execute(connection, "DELETE FROM inventory");
-            answers.add(FencingDataSource.isFenced(connection));
+            answers.add(ConnectionFence.isFenced(connection));
             connection.commit();
-            answers.add(FencingDataSource.isFenced(connection));
+            answers.add(ConnectionFence.isFenced(connection));
         });
 
         run(write::close);

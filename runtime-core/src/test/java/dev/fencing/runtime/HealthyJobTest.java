@@ -130,8 +130,7 @@ class HealthyJobTest {
                                     Duration.ofSeconds(3),
                                     execution -> execution.runInTransaction(service.dataSource, tx -> {
                                         execution.confirm(tx.connection());
-                                        Instance.await(() -> execution
-                                                .remaining()
+                                        Instance.await(() -> Internals.remaining(execution)
                                                 .plusSeconds(2)
                                                 .isNegative());
                                         assertThat(rival.leases.tryAcquire("long", "rival", LEASE))
@@ -159,7 +158,8 @@ class HealthyJobTest {
                             LEASE,
                             execution -> execution.runInTransaction(pool, tx -> {
                                 Jdbc.exists(tx.connection(), "SELECT COUNT(*) FROM fencing_lease");
-                                Instance.await(() -> execution.remaining().isNegative());
+                                Instance.await(
+                                        () -> Internals.remaining(execution).isNegative());
                                 tx.completeOnCommit();
                             })))
                     .isTrue();

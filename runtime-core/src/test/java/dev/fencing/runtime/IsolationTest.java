@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * At every isolation level, a stale write that waits for a newer one is either fenced out or aborted by the database.
  * It is never applied, and an abort is never reported as fenced out.
  */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 @Tag("slow")
 class IsolationTest {
 
@@ -83,15 +82,6 @@ class IsolationTest {
                         .add(Map.of("quantity", 99, "sku", "A"))
                         .execute(connection)
                         .get(0);
-            }
-        },
-        ASSERTION {
-            @Override
-            WriteOutcome run(TestDatabase database, Connection connection, FencingToken token) throws SQLException {
-                return FencedStatement.assertion(JobService.STOCK)
-                        .bind(token)
-                        .set("sku", "A")
-                        .execute(connection);
             }
         };
 
@@ -171,7 +161,7 @@ class IsolationTest {
             older.rollback();
             takeSnapshot(older);
             try {
-                assertThat(service.arbiter().complete(older, stale))
+                assertThat(Internals.complete(service.arbiter(), older, stale))
                         .isEqualTo(new Acknowledgement.Superseded(stale, 2));
             } catch (SQLTransactionRollbackException e) {
                 assertThat(level).isGreaterThan(Connection.TRANSACTION_READ_COMMITTED);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.runtime.JobStatus.State;
+import dev.fencing.runtime.internal.job.JobStatus;
+import dev.fencing.runtime.internal.job.JobStatus.State;
+import dev.fencing.runtime.internal.operations.JobOperations;
 import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.takeover.Sessions;
 import java.sql.Connection;
@@ -44,7 +46,7 @@ class JobOperationsTest {
                     .tryAcquire("bonus", "web-1", HOUR)
                     .orElseThrow()
                     .token();
-            assertThat(instance.leases.withStandby(HOUR).runIfFree("bonus", "w", MINUTE, task))
+            assertThat(Internals.standingBy(instance.leases, HOUR).runIfFree("bonus", "w", MINUTE, task))
                     .isFalse();
             assertThat(status(jobs).description()).startsWith("Running on web-1 since 20");
 
@@ -98,14 +100,14 @@ class JobOperationsTest {
         JobService service = JobService.withShippedTables(database);
         try (Instance instance = new Instance(service, 4)) {
             JobOperations jobs = JobOperations.of(instance.keeper);
-            NamedLeases leases = instance.leases.withMinInterval(HOUR).withStandby(HOUR);
+            NamedLeases leases = Internals.standingBy(instance.leases.withMinInterval(HOUR), HOUR);
             String reason = "it's {now} #0000000a [run:c:a:b:c:0]";
             assertThat(jobs.pause("bonus", reason, FURTHER_NOTICE, false).message())
                     .contains("check its name");
             assertThat(status(jobs).description()).isEqualTo("Paused until further notice: " + reason);
             assertThat(leases.runIfFree("bonus", "w", MINUTE, task)).isFalse();
-            assertThat(leases.runNow("bonus", "w", MINUTE, task)).isFalse();
-            assertThat(leases.isDone("bonus"))
+            assertThat(Internals.runNow(leases, "bonus", "w", MINUTE, task)).isFalse();
+            assertThat(Internals.isDone(leases, "bonus"))
                     .as("a listener must not drop its message")
                     .isFalse();
             assertThat(leases.purge(Duration.ZERO)).isZero();
@@ -171,12 +173,13 @@ class JobOperationsTest {
         JobService service = JobService.withShippedTables(database);
         try (Instance instance = new Instance(service, 4)) {
             NamedLeases daily = instance.leases.withMinInterval(Duration.ofHours(12));
-            assertThat(daily.runNow("bonus", "w", MINUTE, task)).isTrue();
+            assertThat(Internals.runNow(daily, "bonus", "w", MINUTE, task)).isTrue();
             assertThat(instance.leases.withMinInterval(Duration.ofSeconds(4)).runIfFree("bonus", "w", MINUTE, task))
                     .isTrue();
 
-            assertThat(daily.runNow("bonus", "w", MINUTE, execution -> {
-                        assertThat(daily.runNow("bonus", "w", MINUTE, task)).isFalse();
+            assertThat(Internals.runNow(daily, "bonus", "w", MINUTE, execution -> {
+                        assertThat(Internals.runNow(daily, "bonus", "w", MINUTE, task))
+                                .isFalse();
                         task.run(execution);
                     }))
                     .isTrue();
@@ -241,7 +244,7 @@ class JobOperationsTest {
         service.execute(
                 "INSERT INTO fencing_lease VALUES ('bonus', 'claimed', now() + INTERVAL '1 day', 1, now(), 'old')");
         try (Instance instance = new Instance(service, 4)) {
-            assertThat(instance.leases.isDone("bonus")).isFalse();
+            assertThat(Internals.isDone(instance.leases, "bonus")).isFalse();
             assertThat(instance.leases.withMinInterval(HOUR).runIfFree("bonus", "w", MINUTE, task))
                     .isTrue();
         }

@@ -9,6 +9,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.fencing.fixtures.database.Intercepted;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.Route;
+import dev.fencing.runtime.internal.operations.JobOperations;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;

@@ -10,6 +10,7 @@ import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import dev.fencing.runtime.internal.startup.NewLeaseTable;
+import dev.fencing.runtime.internal.startup.StartupProblem;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -132,8 +133,8 @@ class LeaseTableSetupTest {
         DataSource limited = database.open(service.schema, "&user=" + user);
 
         assertThat(StartupCheck.run(limited, JobTable.of("fencing_lease"), List.of()))
-                .anyMatch(StartupFinding.MissingPrivilege.class::isInstance)
-                .noneMatch(StartupFinding.MissingTable.class::isInstance);
+                .anyMatch(StartupProblem.MissingPrivilege.class::isInstance)
+                .noneMatch(StartupProblem.MissingTable.class::isInstance);
         service.execute("GRANT SELECT, UPDATE ON fencing_lease TO " + grantee);
         assertThat(new LeaseTableSetup(limited).checkWrites("fencing_lease"))
                 .singleElement()
@@ -158,11 +159,11 @@ class LeaseTableSetupTest {
     private static void runJobs(DataSource dataSource, String name) throws Exception {
         JobTable table = JobTable.of(name);
         assertThat(StartupCheck.run(dataSource, table, List.of()))
-                .allMatch(StartupFinding.ForgetfulCommits.class::isInstance);
+                .allMatch(StartupProblem.ForgetfulCommits.class::isInstance);
         assertThat(new LeaseTableSetup(dataSource).checkWrites(name)).isEmpty();
         Arbiter arbiter = Arbiter.of(dataSource, table);
         try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
-            NamedLeases leases = NamedLeases.of(keeper).withWait(MINUTE);
+            NamedLeases leases = Internals.waiting(NamedLeases.of(keeper), MINUTE);
             NamedLeases.Task task = execution -> {
                 arbiter.renew(execution.token(), MINUTE).orThrow();
                 execution.runInTransaction(dataSource, tx -> {});
@@ -173,7 +174,7 @@ class LeaseTableSetupTest {
             assertThat(leases.runIfFree("job", "w", MINUTE, task)).isTrue();
             assertThat(leases.withMinInterval(MINUTE).runIfFree("job", "w", MINUTE, task))
                     .isTrue();
-            assertThat(leases.isDone("job")).isTrue();
+            assertThat(Internals.isDone(leases, "job")).isTrue();
             assertThat(arbiter.rescue()).isZero();
             assertThat(leases.purge(MINUTE)).isZero();
         }

@@ -26,7 +26,7 @@ class MessageClaimsTest {
         service.execute("UPDATE message_claims SET lease_expires_at = run_at");
         FencingToken second = claimed(claims.claim("order-1", "b", MINUTE));
 
-        assertThat(second.isNewerThan(first)).isTrue();
+        assertThat(second.epoch()).isGreaterThan(first.epoch());
         assertThat(arbiter.complete(first)).isEqualTo(new Acknowledgement.Superseded(first, 2));
         arbiter.complete(second).orThrow();
         assertThat(claims.claim("order-1", "c", MINUTE)).isEqualTo(new MessageClaim.Ended("done"));

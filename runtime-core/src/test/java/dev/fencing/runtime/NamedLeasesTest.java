@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.fixtures.database.Intercepted;
+import dev.fencing.runtime.internal.operations.EpochReset;
 import java.io.IOException;
 import java.sql.Connection;
 import java.time.Duration;
@@ -59,7 +60,7 @@ class NamedLeasesTest {
                         throw new IOException("failed");
                     }))
                     .isInstanceOf(IOException.class);
-            assertThat(leases.isDone("bonus")).isFalse();
+            assertThat(Internals.isDone(leases, "bonus")).isFalse();
 
             assertThatThrownBy(() -> leases.runIfFree("bonus", "paused", MINUTE, execution -> {
                         service.execute("UPDATE fencing_lease SET lease_expires_at = '2001-01-01 00:00:00'");
@@ -75,7 +76,7 @@ class NamedLeasesTest {
 
             assertThat(leases.runIfFree("bonus", "w", MINUTE, execution -> {})).isFalse();
             assertThat(plain.tryAcquire("bonus", "w", MINUTE)).isEmpty();
-            assertThat(leases.isDone("bonus")).isTrue();
+            assertThat(Internals.isDone(leases, "bonus")).isTrue();
             assertThat(service.number("SELECT lease_epoch FROM fencing_lease")).isEqualTo(3);
         }
     }

@@ -3,10 +3,8 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.runtime.internal.claim.Claimer;
 import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.jdbc.Deadline;
-import dev.fencing.runtime.internal.store.JobFilter;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -53,19 +51,10 @@ class NamesTest {
         FencingToken token = new FencingToken(new EpochCounter.PerJob("db", "jobs", JobId.of(7)), JobId.of(7), 3, "");
         Duration second = Duration.ofSeconds(1);
 
-        assertThat(new Claim(new Lease(
-                                token,
-                                second,
-                                Deadline.of(System.nanoTime(), second),
-                                Claimer.Queue.of(JobFilter.NONE)))
-                        .toString())
+        assertThat(new Claim(new Lease(token, second, Deadline.of(System.nanoTime(), second))).toString())
                 .startsWith(token + ", its lease of 1000 ms has ")
                 .endsWith(" ms left");
-        assertThat(new Claim(new Lease(
-                                token,
-                                second,
-                                Deadline.of(System.nanoTime() - 2_000_000_000L, second),
-                                Claimer.Queue.of(JobFilter.NONE)))
+        assertThat(new Claim(new Lease(token, second, Deadline.of(System.nanoTime() - 2_000_000_000L, second)))
                         .toString())
                 .startsWith(token + ", its lease of 1000 ms ran out ")
                 .endsWith(" ms ago");

@@ -2,12 +2,14 @@ package dev.fencing.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.runtime.JobStatus.State;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.job.JobStatus;
+import dev.fencing.runtime.internal.job.JobStatus.State;
+import dev.fencing.runtime.internal.operations.EpochReset;
+import dev.fencing.runtime.internal.operations.JobOperations;
 import dev.fencing.runtime.internal.store.LeaseRow;
-import dev.fencing.runtime.internal.store.OperatorStatements;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -98,7 +100,7 @@ class OperatorModelTest {
         Model(Instance instance, String name, boolean resumes) {
             this.instance = instance;
             this.jobs = JobOperations.of(instance.keeper);
-            this.leases = instance.leases.withMinInterval(HOUR).withStandby(resumes ? HOUR : Duration.ZERO);
+            this.leases = Internals.standingBy(instance.leases.withMinInterval(HOUR), resumes ? HOUR : Duration.ZERO);
             this.name = name;
             this.resumes = resumes;
         }
@@ -161,7 +163,9 @@ class OperatorModelTest {
                 end(execution, ending);
             };
             try {
-                if (isByOperator ? leases.runNow(name, "w", HOUR, task) : leases.runIfFree(name, "w", HOUR, task)) {
+                if (isByOperator
+                        ? Internals.runNow(leases, name, "w", HOUR, task)
+                        : leases.runIfFree(name, "w", HOUR, task)) {
                     assertThat(ending).isEqualTo(Ending.SUCCESS);
                     unfinished = Optional.empty();
                     isInInterval |= !isByOperator;
@@ -198,8 +202,8 @@ class OperatorModelTest {
             pause(false);
             NameClaimer names = instance.keeper.names();
             LeaseRow row = names.read(JobId.of(name));
-            boolean isWritten = names.use(connection -> new OperatorStatements(names.rows())
-                    .pause(connection, JobId.of(name), row, "wrong rates", Instant.now()));
+            boolean isWritten = names.use(connection ->
+                    names.operatorStatements().pause(connection, JobId.of(name), row, "wrong rates", Instant.now()));
             assertThat(isWritten).isTrue();
             isPaused = false;
         }

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whichever JDBC call the connection breaks at, the outcome that the caller gets matches what was committed. */
 @Timeout(300)
-@SuppressWarnings("deprecation") // Released methods stay tested.
 @Tag("slow")
 class OutcomeTest {
 
@@ -86,8 +85,8 @@ class OutcomeTest {
                     });
                     long before = service.quantity();
 
-                    Outcome outcome = Outcome.by(catchThrowable(() -> arbiter.inTransaction(
-                            cut.in(direct.dataSource), claim.token(), tx -> work(arbiter, form, tx))));
+                    Outcome outcome = Outcome.by(catchThrowable(() -> Internals.inTransaction(
+                            arbiter, cut.in(direct.dataSource), claim.token(), tx -> work(arbiter, form, tx))));
 
                     if (cut.where.isEmpty()) {
                         assertThat(outcome).isEqualTo(Outcome.COMMITTED);
@@ -177,18 +176,18 @@ class OutcomeTest {
     void aCommitThatTheServerRefusesKeepsItsOwnException() throws Exception {
         JobService service = JobService.withJobAndItem(TestDatabase.POSTGRESQL);
         service.execute("CREATE TABLE once (n INT UNIQUE DEFERRABLE INITIALLY DEFERRED)");
-        assertThatThrownBy(() -> service.arbiter()
-                        .inTransaction(
-                                service.dataSource,
-                                service.claim(7).token(),
-                                tx -> Jdbc.update(tx.connection(), "INSERT INTO once VALUES (1), (1)")))
+        assertThatThrownBy(() -> Internals.inTransaction(
+                        service.arbiter(),
+                        service.dataSource,
+                        service.claim(7).token(),
+                        tx -> Jdbc.update(tx.connection(), "INSERT INTO once VALUES (1), (1)")))
                 .isInstanceOfSatisfying(
                         SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("23505"));
     }
 
     private static long work(Arbiter arbiter, Form form, FencedTransaction tx) throws SQLException {
         if (form == Form.RELEASING) {
-            arbiter.release(tx.connection(), tx.token()).orThrow();
+            Internals.release(arbiter, tx.connection(), tx.token()).orThrow();
         } else if (form != Form.CONTINUING) {
             tx.completeOnCommit();
         }

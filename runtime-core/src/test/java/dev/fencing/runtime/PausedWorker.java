@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import javax.sql.DataSource;
 
 /** A worker without renewals that stops before a chosen JDBC call, and stays there until it is resumed. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 final class PausedWorker implements AutoCloseable {
 
     /** Pauses in the transaction's body, after it has locked the item's row. */
@@ -34,7 +33,7 @@ final class PausedWorker implements AutoCloseable {
         PausedWorker worker = new PausedWorker();
         DataSource pausing = worker.pausing(dataSource, at);
         Arbiter arbiter = arbiterOf(claim, dataSource);
-        return worker.start(() -> arbiter.inTransaction(pausing, claim.token(), tx -> {
+        return worker.start(() -> Internals.inTransaction(arbiter, pausing, claim.token(), tx -> {
             tx.completeOnCommit();
             return increment(tx, sku);
         }));

@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A presented epoch never reaches the next borrower of a connection. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 class PresentedEpochTest {
 
     @ParameterizedTest
@@ -23,19 +22,16 @@ class PresentedEpochTest {
         JobService service = JobService.withJobAndItem(database);
         FencingToken token = service.claim(7).token();
         try (HikariDataSource pool = service.pool(1)) {
-            for (boolean presentedInAutoCommit : new boolean[] {false, true}) {
-                try (Connection connection = pool.getConnection()) {
-                    connection.setAutoCommit(presentedInAutoCommit);
-                    PresentedEpoch presented = PresentedEpoch.on(connection, token);
-                    try (presented) {
-                        connection.setAutoCommit(false);
-                        assertThat(isPresented(connection)).isTrue();
-                        connection.commit();
-                    }
+            try (Connection connection = pool.getConnection()) {
+                connection.setAutoCommit(false);
+                PresentedEpoch presented = PresentedEpoch.inTransaction(connection, token);
+                try (presented) {
+                    assertThat(isPresented(connection)).isTrue();
+                    connection.commit();
                 }
-                assertThat(OwnWork.inOwnStatement(pool, PresentedEpochTest::isPresented))
-                        .isFalse();
             }
+            assertThat(OwnWork.inOwnStatement(pool, PresentedEpochTest::isPresented))
+                    .isFalse();
         }
     }
 
@@ -46,16 +42,16 @@ class PresentedEpochTest {
         FencingToken token = service.claim(7).token();
         Arbiter arbiter = service.arbiter();
         try (HikariDataSource pool = service.pool(1)) {
-            boolean inside = arbiter.inTransaction(pool, token, tx -> {
-                PresentedEpoch.on(tx.connection(), token).close();
+            boolean inside = Internals.inTransaction(arbiter, pool, token, tx -> {
+                PresentedEpoch.inTransaction(tx.connection(), token).close();
                 return isPresented(tx.connection());
             });
             assertThat(inside).isTrue();
             assertThat(OwnWork.inOwnStatement(pool, PresentedEpochTest::isPresented))
                     .isFalse();
 
-            assertThatThrownBy(() -> arbiter.inTransaction(
-                            pool, token, tx -> Jdbc.update(tx.connection(), "DELETE FROM missing")))
+            assertThatThrownBy(() -> Internals.inTransaction(
+                            arbiter, pool, token, tx -> Jdbc.update(tx.connection(), "DELETE FROM missing")))
                     .isInstanceOf(SQLException.class);
             assertThat(OwnWork.inOwnStatement(pool, PresentedEpochTest::isPresented))
                     .isFalse();

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 
 /** The read-modify-write workload of the protocol model: the counters must add up to the accepted increments. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 final class ProtocolCounters {
 
     enum Step {
@@ -72,7 +71,8 @@ final class ProtocolCounters {
     /** Returns the number of increments made. */
     private long run(FencingToken token, Step step, String sku) throws SQLException {
         if (step == Step.TRANSACTION) {
-            return arbiter.inTransaction(service.dataSource, token, tx -> JobService.increment(tx, "sum-all"));
+            return Internals.inTransaction(
+                    arbiter, service.dataSource, token, tx -> JobService.increment(tx, "sum-all"));
         }
         Integer stamped = stampedValues.remove(token);
         return service.inTransaction(connection -> {

@@ -114,10 +114,10 @@ final class ProtocolModel {
     long reset(Job job) {
         List<Job> moved = isShared
                 ? jobs.stream().filter(each -> each.status.equals("claimed")).toList()
-                : List.of(job);
-        long newest = Math.max(newestIssued(job), job.row.epoch) + 1_000_000_000;
+                : jobs;
+        long newest = Math.max(newestIssued(), job.row.epoch) + 1_000_000_000;
         counter = newest;
-        if (job.row.exists) {
+        if (isShared && job.row.exists) {
             job.row.epoch = newest;
         }
         for (Job each : moved) {
@@ -130,8 +130,10 @@ final class ProtocolModel {
     }
 
     /** An unused sequence has the value 1, which a reset counts as issued. */
-    private long newestIssued(Job job) {
-        return isShared ? Math.max(1, counter) : job.epoch;
+    private long newestIssued() {
+        return isShared
+                ? Math.max(1, counter)
+                : jobs.stream().mapToLong(job -> job.epoch).max().orElseThrow();
     }
 
     Job job(JobId id) {

@@ -79,7 +79,6 @@ class ProtocolModelTest {
                 Tuple.of(1, claim.map(ProtocolStep.Fail::new)),
                 Tuple.of(2, claim.map(ProtocolStep.Retry::new)),
                 Tuple.of(1, claim.map(ProtocolStep.Release::new)),
-                Tuple.of(2, claim.map(ProtocolStep.CompleteAndClaim::new)),
                 Tuple.of(
                         10,
                         Combinators.combine(claim, Arbitraries.of(WriteForm.class), Arbitraries.of(1, 2, 3))

@@ -3,6 +3,7 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.operations.EpochReset;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Runs one sequence of steps on a database and on the model, and compares the two after each step. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 final class ProtocolRun {
 
     private static final Duration LEASE = Duration.ofMinutes(10);
@@ -94,8 +94,6 @@ final class ProtocolRun {
         } else if (step instanceof ProtocolStep.Complete complete && isClaim(complete.claim())) {
             FencingToken token = claims.get(complete.claim());
             end(token, arbiter.complete(token), "done");
-        } else if (step instanceof ProtocolStep.CompleteAndClaim next && isClaim(next.claim())) {
-            completeAndClaim(claims.get(next.claim()));
         } else if (step instanceof ProtocolStep.Fail fail && isClaim(fail.claim())) {
             FencingToken token = claims.get(fail.claim());
             end(token, arbiter.fail(token), "failed");
@@ -141,20 +139,6 @@ final class ProtocolRun {
                 .forEach(this::claimed);
     }
 
-    private void completeAndClaim(FencingToken token) throws SQLException {
-        ProtocolModel.Job job = model.job(token.jobId());
-        if (job.epoch != token.epoch() || !List.of("claimed", "done").contains(job.status)) {
-            assertThatThrownBy(() -> arbiter.completeAndClaimNext(token, "w", LEASE))
-                    .isInstanceOf(FencedOutException.class);
-            return;
-        }
-        job.end("done");
-        boolean isAnyFree = model.free() > 0;
-        Optional<Claim> next = arbiter.completeAndClaimNext(token, "w", LEASE);
-        assertThat(next.isPresent()).isEqualTo(isAnyFree);
-        next.ifPresent(this::claimed);
-    }
-
     private void claimed(Claim claim) {
         ProtocolModel.Job job = model.job(claim.jobId());
         assertThat(job.isFree()).isTrue();
@@ -174,7 +158,7 @@ final class ProtocolRun {
         JobId job = JobId.of(index + 1L);
         FencedRows row = FencedRows.of("inventory").where("sku = '" + sku(job) + "'");
         EpochReset reset = EpochReset.of(arbiter).rows(row);
-        long epoch = model.isShared ? reset.runShared() : reset.run(job);
+        long epoch = reset.runAll();
         assertThat(epoch).isEqualTo(model.reset(model.job(job)));
     }
 
@@ -275,7 +259,7 @@ final class ProtocolRun {
             connection.setAutoCommit(false);
             assertThat(WriteForm.REENTRANT.run(service.database, connection, values(token, 1)))
                     .isNotNull();
-            expect(token, arbiter.complete(connection, token));
+            expect(token, Internals.complete(arbiter, connection, token));
             connection.rollback();
             connection.setAutoCommit(true);
         }

@@ -21,9 +21,6 @@ sealed interface ProtocolStep {
     /** A holder completes. */
     record Complete(int claim) implements ProtocolStep {}
 
-    /** A holder completes and claims the next job. */
-    record CompleteAndClaim(int claim) implements ProtocolStep {}
-
     /** A holder fails the job permanently. */
     record Fail(int claim) implements ProtocolStep {}
 

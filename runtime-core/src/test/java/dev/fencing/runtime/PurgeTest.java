@@ -35,7 +35,7 @@ class PurgeTest {
             NamedLeases leases = instance.leases;
             Claim stale =
                     leases.tryAcquire("refund", "paused", Duration.ofMillis(1)).orElseThrow();
-            assertThat(leases.withWait(MINUTE).runIfFree("refund", "w", MINUTE, execution -> {}))
+            assertThat(Internals.waiting(leases, MINUTE).runIfFree("refund", "w", MINUTE, execution -> {}))
                     .isTrue();
             assertThat(leases.runIfFree("recent", "w", MINUTE, execution -> {})).isTrue();
             assertThat(leases.withMinInterval(Duration.ofDays(7))

@@ -44,8 +44,7 @@ class ResumedRunTest {
                 assertThat(Sessions.of(old.arbiter.dialect())
                                 .markSession(batch, ClaimMark.of(old.arbiter.schema(), token)))
                         .isPresent();
-                assertThat(NamedLeases.of(keeper)
-                                .withStandby(MINUTE)
+                assertThat(Internals.standingBy(NamedLeases.of(keeper), MINUTE)
                                 .runIfFree("bonus", "new", Duration.ofMillis(300), task))
                         .isFalse();
                 service.execute(EXPIRE);
@@ -65,7 +64,7 @@ class ResumedRunTest {
     void everyAttemptHasTheFirstStart(TestDatabase database) throws Exception {
         JobService service = JobService.withShippedTables(database);
         try (Instance instance = new Instance(service, 4)) {
-            NamedLeases leases = instance.leases.withStandby(MINUTE);
+            NamedLeases leases = Internals.standingBy(instance.leases, MINUTE);
             assertThatThrownBy(() -> leases.runIfFree("bonus", "w", MINUTE, execution -> {
                         task.run(execution);
                         throw new IllegalStateException("down");
@@ -91,7 +90,7 @@ class ResumedRunTest {
         service.execute("ALTER TABLE fencing_lease DROP COLUMN worker");
         service.execute("ALTER TABLE fencing_lease ADD COLUMN worker VARCHAR(16)");
         try (Instance instance = new Instance(service, 3)) {
-            assertThat(instance.leases.withStandby(MINUTE).runIfFree("bonus", "worker-7", MINUTE, task))
+            assertThat(Internals.standingBy(instance.leases, MINUTE).runIfFree("bonus", "worker-7", MINUTE, task))
                     .isTrue();
         }
         assertThat(service.text("SELECT worker FROM fencing_lease"))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.fixtures.database.Intercepted;
+import dev.fencing.runtime.internal.operations.JobOperations;
 import dev.fencing.runtime.internal.store.WorkerColumn;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -8,6 +8,7 @@ import dev.fencing.fixtures.database.Intercepted;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.startup.ServerCheck;
+import dev.fencing.runtime.internal.startup.StartupProblem;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /** Servers, roles and driver options under which the fence or a takeover would not work. */
-@SuppressWarnings("deprecation") // Released methods stay tested.
 @Tag("slow")
 class ServerCheckTest {
 
@@ -80,7 +80,7 @@ class ServerCheckTest {
             return result;
         });
 
-        assertThatThrownBy(() -> arbiter.inTransaction(pausing, stale, tx -> {
+        assertThatThrownBy(() -> Internals.inTransaction(arbiter, pausing, stale, tx -> {
                     if (completes) {
                         tx.completeOnCommit();
                     }
@@ -90,7 +90,7 @@ class ServerCheckTest {
         assertThat(service.quantity()).isEqualTo(10);
         try (Connection connection = replaying.getConnection()) {
             assertThat(ServerCheck.run(connection, Dialect.of(connection)))
-                    .containsExactly(new StartupFinding.TransactionReplay());
+                    .containsExactly(new StartupProblem.TransactionReplay());
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.operations.EpochReset;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ class SharedCounterTest {
         FencingToken old = claimTimes(service, service.arbiter(), 1, 3);
         FencingToken newer = claimTimes(service, service.arbiter(), 1, 1);
         FencingToken other = claimTimes(service, service.arbiter(), 2, 1);
-        assertThat(newer.isNewerThan(old)).isTrue();
+        assertThat(newer.epoch()).isGreaterThan(old.epoch());
 
         assertThat(service.set(other, 20).isApplied()).isTrue();
         assertThat(service.set(old, 99).isApplied())
@@ -55,7 +56,7 @@ class SharedCounterTest {
         FencingToken other = claimTimes(service, arbiter, 2, 1);
 
         assertThat(List.of(old.epoch(), newer.epoch(), other.epoch())).containsExactly(3L, 4L, 5L);
-        assertThat(other.isNewerThan(newer)).isTrue();
+        assertThat(other.epoch()).isGreaterThan(newer.epoch());
         assertThat(service.set(other, 20).isApplied()).isTrue();
         assertThat(service.set(old, 99)).isInstanceOf(WriteOutcome.FencedOut.class);
     }
@@ -93,7 +94,7 @@ class SharedCounterTest {
         assertThatThrownBy(() -> arbiter.claimDue(2, "w", MINUTE)).hasMessageContaining("fallen behind");
         assertThat(service.numbers("SELECT lease_epoch FROM jobs")).containsExactly(2_000_100L, 2_000_100L);
 
-        assertThat(EpochReset.of(arbiter).runShared()).isEqualTo(1_002_000_100);
+        assertThat(EpochReset.of(arbiter).runAll()).isEqualTo(1_002_000_100);
         assertThat(arbiter.claimDue(2, "w", MINUTE)).hasSize(2);
         assertThat(service.numbers("SELECT lease_epoch FROM jobs ORDER BY lease_epoch"))
                 .containsExactly(1_002_000_101L, 1_002_000_102L);
@@ -165,7 +166,7 @@ class SharedCounterTest {
         FencingToken again =
                 arbiter.claim(JobId.of(1), "w", MINUTE).orElseThrow().token();
 
-        assertThat(again.isNewerThan(first)).isTrue();
+        assertThat(again.epoch()).isGreaterThan(first.epoch());
         assertThat(arbiter.complete(first)).isEqualTo(new Acknowledgement.Superseded(first, again.epoch()));
     }
 
@@ -173,15 +174,12 @@ class SharedCounterTest {
     @EnumSource
     void tokensOfDifferentCountersAreNeverCompared(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
-        service.enqueue(1, 2);
+        service.enqueue(1);
         FencingToken one = service.claim(1).token();
-        FencingToken two = service.claim(2).token();
         FencedStatement shared = FencedStatement.update(
                 "UPDATE inventory SET writer_epoch = :epoch WHERE sku = :sku AND writer_epoch < :epoch",
                 JobService.STOCK.sharedCounter("job_epoch"));
 
-        assertThatThrownBy(() -> one.isNewerThan(two))
-                .hasMessageContaining("Epochs of different counters cannot be compared");
         assertThatThrownBy(() -> shared.bind(one))
                 .hasMessageContaining("use shared counter job_epoch, but job 1 at epoch 1 of jobs does not");
         assertThatThrownBy(() -> shared.batch(one)).hasMessageContaining("does not. Build the JobTable");

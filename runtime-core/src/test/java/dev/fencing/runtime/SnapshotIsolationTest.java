@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Timeout(120)
 @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
-@SuppressWarnings("deprecation") // Released methods stay tested.
 @Tag("slow")
 class SnapshotIsolationTest {
 
@@ -125,7 +124,8 @@ class SnapshotIsolationTest {
         Arbiter arbiter = service.arbiter();
         FencingToken token = service.claim(7).token();
 
-        arbiter.inTransaction(
+        Internals.inTransaction(
+                arbiter,
                 service.dataSource,
                 token,
                 tx -> assertThatThrownBy(() -> arbiter.renew(token, LEASE))

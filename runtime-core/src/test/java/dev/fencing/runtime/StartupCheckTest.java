@@ -6,6 +6,7 @@ import dev.fencing.fixtures.database.DatabaseServer;
 import dev.fencing.fixtures.database.PostgreSqlServer;
 import dev.fencing.fixtures.database.SkippedClasses;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.startup.StartupProblem;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ class StartupCheckTest {
 
         List<StartupFinding> findings = StartupCheck.run(service.dataSource, JOBS, fenced);
 
-        assertThat(findings).hasSize(2).contains(new StartupFinding.NullableEpoch("report_line", "writer_epoch"));
+        assertThat(findings).hasSize(2).contains(new StartupProblem.NullableEpoch("report_line", "writer_epoch"));
         assertThat(findings.get(1).message()).startsWith("inventory.era cannot be read");
     }
 
@@ -78,7 +79,7 @@ class StartupCheckTest {
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
     void aDriverThatCountsChangedRowsIsFound(TestDatabase database) throws Exception {
         DataSource dataSource = durable(database, "&useAffectedRows=true").dataSource;
-        assertThat(StartupCheck.run(dataSource, JOBS, FENCED)).containsExactly(new StartupFinding.ChangedRowsCounted());
+        assertThat(StartupCheck.run(dataSource, JOBS, FENCED)).containsExactly(new StartupProblem.ChangedRowsCounted());
     }
 
     @Test
@@ -86,12 +87,12 @@ class StartupCheckTest {
         DataSource postgres = durable(TestDatabase.POSTGRESQL, "&reWriteBatchedInserts=true").dataSource;
         DataSource mariadb = durable(TestDatabase.MARIADB, "&useBulkStmts=true").dataSource;
         DataSource mysql = durable(TestDatabase.MYSQL_DRIVER, "&rewriteBatchedStatements=true").dataSource;
-        StartupFinding unreported = new StartupFinding.UnreportedBatchCounts();
+        StartupFinding unreported = new StartupProblem.UnreportedBatchCounts();
         assertThat(StartupCheck.run(postgres, JOBS, FENCED)).containsExactly(unreported);
         assertThat(StartupCheck.run(mariadb, JOBS, FENCED)).containsExactly(unreported);
         assertThat(StartupCheck.run(mysql, JOBS, FENCED)).containsExactly(unreported);
 
-        // Without epoch tables, only the batch of updates in completeAll needs counts.
+        // Without epoch tables, only the counts of a batch of updates are tested.
         assertThat(StartupCheck.run(postgres, JOBS, List.of())).isEmpty();
         assertThat(StartupCheck.run(mysql, JOBS, List.of())).isEmpty();
         assertThat(StartupCheck.run(mariadb, JOBS, List.of())).containsExactly(unreported);
@@ -120,11 +121,11 @@ class StartupCheckTest {
             Thread.currentThread().setContextClassLoader(application);
             assertThat(StartupCheck.run(service.dataSource, JOBS, listed))
                     .containsExactlyInAnyOrder(
-                            new StartupFinding.NonTransactionalTable("jobs", "MEMORY"),
-                            new StartupFinding.NonTransactionalTable("inventory", "MyISAM"),
-                            new StartupFinding.NonTransactionalTable(other.schema + ".inventory", "MyISAM"),
-                            new StartupFinding.NonTransactionalTable("declared", "MyISAM"),
-                            new StartupFinding.NonTransactionalTable("guarded", "MyISAM"));
+                            new StartupProblem.NonTransactionalTable("jobs", "MEMORY"),
+                            new StartupProblem.NonTransactionalTable("inventory", "MyISAM"),
+                            new StartupProblem.NonTransactionalTable(other.schema + ".inventory", "MyISAM"),
+                            new StartupProblem.NonTransactionalTable("declared", "MyISAM"),
+                            new StartupProblem.NonTransactionalTable("guarded", "MyISAM"));
         } finally {
             Thread.currentThread().setContextClassLoader(original);
         }
@@ -141,18 +142,18 @@ class StartupCheckTest {
         service.execute("CREATE RULE none AS ON DELETE TO inventory DO INSTEAD NOTHING");
         assertThat(StartupCheck.run(service.dataSource, JOBS, FENCED))
                 .containsExactlyInAnyOrder(
-                        new StartupFinding.SwallowingTrigger("inventory", "dropping"),
-                        new StartupFinding.SwallowingTrigger("inventory", "none"));
+                        new StartupProblem.SwallowingTrigger("inventory", "dropping"),
+                        new StartupProblem.SwallowingTrigger("inventory", "none"));
     }
 
     @Test
     void nonDurableCommitsAreFound() throws Exception {
         DataSource postgres = durable(TestDatabase.POSTGRESQL, "&options=-csynchronous_commit%3Doff").dataSource;
         assertThat(StartupCheck.run(postgres, JOBS, FENCED))
-                .containsExactly(new StartupFinding.ForgetfulCommits("synchronous_commit", "off"));
+                .containsExactly(new StartupProblem.ForgetfulCommits("synchronous_commit", "off"));
 
         assertThat(StartupCheck.run(JobService.on(TestDatabase.POSTGRESQL).dataSource, JOBS, FENCED))
-                .containsExactly(new StartupFinding.ForgetfulCommits("fsync", "off"));
+                .containsExactly(new StartupProblem.ForgetfulCommits("fsync", "off"));
     }
 
     @ParameterizedTest
@@ -163,7 +164,7 @@ class StartupCheckTest {
             for (int value : new int[] {0, 2}) {
                 flushLogAtCommit(value);
                 assertThat(StartupCheck.run(dataSource, JOBS, FENCED))
-                        .containsExactly(new StartupFinding.ForgetfulCommits(
+                        .containsExactly(new StartupProblem.ForgetfulCommits(
                                 "innodb_flush_log_at_trx_commit", Integer.toString(value)));
             }
         } finally {
@@ -178,7 +179,7 @@ class StartupCheckTest {
         service.execute("CREATE TRIGGER undo BEFORE UPDATE ON inventory FOR EACH ROW EXECUTE FUNCTION keep_old()");
         service.execute("CREATE TRIGGER log BEFORE DELETE ON inventory FOR EACH ROW EXECUTE FUNCTION keep_old()");
         assertThat(StartupCheck.run(service.dataSource, JOBS, FENCED))
-                .containsExactly(new StartupFinding.SwallowingTrigger("inventory", "undo"));
+                .containsExactly(new StartupProblem.SwallowingTrigger("inventory", "undo"));
     }
 
     @Test
@@ -189,7 +190,7 @@ class StartupCheckTest {
         JobService folding = durable(TestDatabase.MARIADB);
         folding.execute(folding.ddl(table.formatted("COLLATE utf8mb4_general_ci")));
         assertThat(StartupCheck.run(folding.dataSource, JobTable.of("message_claims"), FENCED))
-                .containsExactly(new StartupFinding.MergingKeys("message_claims", "id", "utf8mb4_general_ci"));
+                .containsExactly(new StartupProblem.MergingKeys("message_claims", "id", "utf8mb4_general_ci"));
         assertThat(StartupCheck.run(folding.dataSource, JobTable.of(folding.schema + ".message_claims"), FENCED))
                 .hasSize(1);
 
@@ -203,12 +204,12 @@ class StartupCheckTest {
                 "CREATE COLLATION folding (provider = icu, locale = 'und-u-ks-level2', deterministic = false)");
         postgres.execute(postgres.ddl(table.formatted("COLLATE folding")));
         assertThat(StartupCheck.run(postgres.dataSource, JobTable.of("message_claims"), FENCED))
-                .containsExactly(new StartupFinding.MergingKeys("message_claims", "id", "folding"));
+                .containsExactly(new StartupProblem.MergingKeys("message_claims", "id", "folding"));
 
         JobService h2 = durable(TestDatabase.H2);
         h2.execute(h2.ddl(table.formatted("").replace("VARCHAR(200)", "VARCHAR_IGNORECASE(200)")));
         assertThat(StartupCheck.run(h2.dataSource, JobTable.of("message_claims"), FENCED))
-                .containsExactly(new StartupFinding.MergingKeys("message_claims", "id", "VARCHAR_IGNORECASE"));
+                .containsExactly(new StartupProblem.MergingKeys("message_claims", "id", "VARCHAR_IGNORECASE"));
     }
 
     @ParameterizedTest
@@ -219,7 +220,7 @@ class StartupCheckTest {
         service.execute("DROP TABLE inventory");
 
         assertThat(StartupCheck.run(service.dataSource, JOBS, FENCED))
-                .hasExactlyElementsOfTypes(StartupFinding.MissingTable.class, StartupFinding.MissingTable.class)
+                .hasExactlyElementsOfTypes(StartupProblem.MissingTable.class, StartupProblem.MissingTable.class)
                 .extracting(StartupFinding::message)
                 .allSatisfy(message -> assertThat(message).contains(" cannot be read: "));
     }
@@ -232,7 +233,7 @@ class StartupCheckTest {
         assertThat(StartupCheck.run(service.dataSource, jobs, FENCED))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        StartupFinding.MissingTable.class,
+                        StartupProblem.MissingTable.class,
                         missing -> assertThat(missing.table()).isEqualTo("job_epoch"));
         service.createSharedCounter();
         assertThat(StartupCheck.run(service.dataSource, jobs, FENCED)).isEmpty();
@@ -295,10 +296,10 @@ class StartupCheckTest {
         JobTable jobs = service.sharedCounter();
         service.execute("ALTER SEQUENCE job_epoch CACHE 20");
         assertThat(StartupCheck.run(service.dataSource, jobs, FENCED))
-                .containsExactly(new StartupFinding.UnorderedCounter("job_epoch", "CACHE 20"));
+                .containsExactly(new StartupProblem.UnorderedCounter("job_epoch", "CACHE 20"));
         service.execute("ALTER SEQUENCE job_epoch CACHE 1 CYCLE");
         assertThat(StartupCheck.run(service.dataSource, jobs, FENCED))
-                .containsExactly(new StartupFinding.UnorderedCounter("job_epoch", "CYCLE"));
+                .containsExactly(new StartupProblem.UnorderedCounter("job_epoch", "CYCLE"));
     }
 
     private static JobService durable(TestDatabase database) throws SQLException {

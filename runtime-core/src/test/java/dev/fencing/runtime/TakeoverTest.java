@@ -39,7 +39,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The worker that takes a job over (the successor) ends the paused holder's database session, and no other. */
 @Timeout(120)
-@SuppressWarnings("deprecation") // Released methods stay tested.
 class TakeoverTest {
 
     private static final Duration SHORT = Duration.ofMillis(500);
@@ -249,8 +248,8 @@ class TakeoverTest {
         try (HikariDataSource pool = service.pool(1);
                 PausedWorker holder = new PausedWorker();
                 PausedWorker successor = new PausedWorker()) {
-            holder.start(() ->
-                    arbiter.inTransaction(holder.pausing(pool, AT_COMMIT), claim.token(), tx -> increment(tx, "A")));
+            holder.start(() -> Internals.inTransaction(
+                    arbiter, holder.pausing(pool, AT_COMMIT), claim.token(), tx -> increment(tx, "A")));
             // Skip the statement that limits idle time, or the server would end the paused successor's session first.
             DataSource withoutIdleLimit = Intercepted.of(
                     service.dataSource,
@@ -286,10 +285,11 @@ class TakeoverTest {
                 long headStart = TimeUnit.MICROSECONDS.toNanos(round % 15 * 100L);
                 try (PausedWorker holder = new PausedWorker()) {
                     holder.start(() -> {
-                        assertThatThrownBy(() -> arbiter.inTransaction(holder.pausing(pool, IN_BODY), stale, tx -> {
-                                    increment(tx, "A");
-                                    throw new IllegalStateException("gives up");
-                                }))
+                        assertThatThrownBy(() ->
+                                        Internals.inTransaction(arbiter, holder.pausing(pool, IN_BODY), stale, tx -> {
+                                            increment(tx, "A");
+                                            throw new IllegalStateException("gives up");
+                                        }))
                                 .isInstanceOfAny(IllegalStateException.class, FencedOutException.class);
                         return OwnWork.inOwnTransaction(pool, next -> {
                             Jdbc.execute(next, database.isMariaDb() ? "DO SLEEP(0.01)" : "SELECT pg_sleep(0.01)");
@@ -345,8 +345,8 @@ class TakeoverTest {
         Claim stale = arbiter.claim(JOB, "stale", MINUTE).orElseThrow();
         service.lapse(7);
         try (PausedWorker holder = PausedWorker.in(user, stale, "A", IN_BODY)) {
-            arbiter.inTransaction(
-                    user, arbiter.claim(JOB, "w", MINUTE).orElseThrow().token(), tx -> increment(tx, "A"));
+            Internals.inTransaction(
+                    arbiter, user, arbiter.claim(JOB, "w", MINUTE).orElseThrow().token(), tx -> increment(tx, "A"));
             assertThat(holder.finish()).containsInstanceOf(FencedOutException.class);
         }
     }
@@ -359,7 +359,7 @@ class TakeoverTest {
         Arbiter arbiter = service.arbiter().withListener(events);
         Claim stale = service.claimAndLapse(7);
         try (Connection own = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
-            arbiter.complete(own, stale.token()).orThrow();
+            Internals.complete(arbiter, own, stale.token()).orThrow();
 
             assertThat(arbiter.claim(JOB, "w", MINUTE)).isEmpty();
             assertThat(arbiter.claimDue(1, "w", MINUTE)).isEmpty();
@@ -421,7 +421,7 @@ class TakeoverTest {
             calls.add(sql);
             return call.proceed();
         });
-        service.arbiter().inTransaction(counted, service.claim(7).token(), tx -> true);
+        Internals.inTransaction(service.arbiter(), counted, service.claim(7).token(), tx -> true);
 
         // One call each to present the epoch, check the claim and commit. Except on PostgreSQL, a fourth withdraws the
         // epoch.
@@ -442,9 +442,10 @@ class TakeoverTest {
             Arbiter arbiter = Arbiter.of(pool, JobTable.of("jobs")).withSessionTermination(false);
             FencingToken token =
                     arbiter.claimDue(1, "w", Duration.ofSeconds(9)).get(0).token();
-            List<Long> during = arbiter.inTransaction(pool, token, tx -> Jdbc.numbers(tx.connection(), settings));
+            List<Long> during =
+                    Internals.inTransaction(arbiter, pool, token, tx -> Jdbc.numbers(tx.connection(), settings));
             assertThat(stale.finish()).containsInstanceOf(FencedOutException.class);
-            arbiter.inTransaction(pool, token, tx -> true);
+            Internals.inTransaction(arbiter, pool, token, tx -> true);
 
             assertThat(during).containsExactly(before.get(0), 9L);
             try (Connection connection = pool.getConnection()) {
@@ -489,11 +490,11 @@ class TakeoverTest {
             }
             return call.proceed();
         });
-        List<Long> presented = service.arbiter()
-                .inTransaction(
-                        refusing,
-                        service.claim(7).token(),
-                        tx -> Jdbc.numbers(tx.connection(), "SELECT @fencing_epoch"));
+        List<Long> presented = Internals.inTransaction(
+                service.arbiter(),
+                refusing,
+                service.claim(7).token(),
+                tx -> Jdbc.numbers(tx.connection(), "SELECT @fencing_epoch"));
         assertThat(presented).containsExactly(1L);
     }
 
@@ -507,7 +508,7 @@ class TakeoverTest {
                         .orElseThrow()
                         .token();
                 events.blocked.clear();
-                assertThatThrownBy(() -> successor.inTransaction(pool, token, tx -> increment(tx, "A")))
+                assertThatThrownBy(() -> Internals.inTransaction(successor, pool, token, tx -> increment(tx, "A")))
                         .isInstanceOf(SQLTransactionRollbackException.class);
                 assertThat(events.blocked).singleElement().satisfies(session -> {
                     assertThat(session.job()).isEqualTo(JOB);
@@ -538,10 +539,11 @@ class TakeoverTest {
     }
 
     private static void finish(JobService service, Claim claim) throws SQLException {
-        PausedWorker.arbiterOf(claim, service.dataSource).inTransaction(service.dataSource, claim.token(), tx -> {
-            tx.completeOnCommit();
-            return increment(tx, "A");
-        });
+        Internals.inTransaction(
+                PausedWorker.arbiterOf(claim, service.dataSource), service.dataSource, claim.token(), tx -> {
+                    tx.completeOnCommit();
+                    return increment(tx, "A");
+                });
     }
 
     private static <T> T await(Callable<Optional<T>> attempt) throws Exception {

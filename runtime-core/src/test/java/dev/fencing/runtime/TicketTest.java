@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.operations.JobOperations;
 import dev.fencing.runtime.internal.store.Tick;
 import dev.fencing.runtime.internal.store.Ticket;
 import dev.fencing.runtime.internal.store.WorkerColumn;
@@ -41,8 +42,7 @@ class TicketTest {
                             arbiter.release(lost),
                             arbiter.retryLater(lost, MINUTE),
                             arbiter.fail(lost),
-                            arbiter.complete(lost),
-                            arbiter.completeAll(List.of(lost)).get(0)))
+                            arbiter.complete(lost)))
                     .containsOnly(new Acknowledgement.Superseded(lost, lost.epoch()));
             assertThat(arbiter.complete(successor).isAccepted()).isTrue();
             assertThat(arbiter.complete(lost))
@@ -94,14 +94,14 @@ class TicketTest {
         JobService service = JobService.withShippedTables(database);
         try (Instance instance = new Instance(service, 4)) {
             String worker = "w%_".repeat(50);
-            NamedLeases leases = instance.leases.withStandby(MINUTE);
+            NamedLeases leases = Internals.standingBy(instance.leases, MINUTE);
             assertThat(leases.runIfFree("prices", worker, MINUTE, Execution::complete))
                     .isTrue();
             service.execute("UPDATE fencing_lease SET status = 'claimed', lease_expires_at = '2021-01-01'");
 
             assertThat(leases.runIfFree("prices", worker, MINUTE, Execution::complete))
                     .isTrue();
-            assertThat(leases.isDone("prices")).isTrue();
+            assertThat(Internals.isDone(leases, "prices")).isTrue();
         }
     }
 

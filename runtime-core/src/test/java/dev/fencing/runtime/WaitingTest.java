@@ -4,6 +4,7 @@ import static dev.fencing.runtime.JobService.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.operations.JobOperations;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,11 +42,11 @@ class WaitingTest {
                 Instance second = new Instance(service, 3)) {
             assertThat(first.leases.tryAcquire("bonus", "dead", MINUTE)).isPresent();
             for (Instance instance : List.of(first, second, first)) {
-                assertThat(instance.leases.withStandby(MINUTE).runIfFree("bonus", "w", MINUTE, task))
+                assertThat(Internals.standingBy(instance.leases, MINUTE).runIfFree("bonus", "w", MINUTE, task))
                         .isFalse();
             }
             service.execute("UPDATE fencing_lease SET lease_expires_at = '2021-01-01 00:00:00'");
-            Instance.await(() -> first.leases.isDone("bonus"));
+            Instance.await(() -> Internals.isDone(first.leases, "bonus"));
             Thread.sleep(700);
         }
         assertThat(ranOn).containsExactly("fencing-standby");
@@ -57,7 +58,7 @@ class WaitingTest {
     void theRowSpacesAndBoundsTheAttemptsAndKeepsTheStart(TestDatabase database) throws Exception {
         JobService service = JobService.withShippedTables(database);
         try (Instance instance = new Instance(service, 3)) {
-            NamedLeases leases = instance.leases.withMinInterval(MINUTE).withStandby(MINUTE);
+            NamedLeases leases = Internals.standingBy(instance.leases.withMinInterval(MINUTE), MINUTE);
             assertThat(leases.tryAcquire("bonus", "dead", MINUTE)).isPresent();
             assertThat(leases.runIfFree("bonus", "w", MINUTE, execution -> {
                         task.run(execution);
@@ -92,8 +93,8 @@ class WaitingTest {
                             .pause("export", "stocktaking", Optional.empty(), false)
                             .isDone())
                     .isTrue();
-            FutureTask<Boolean> call =
-                    new FutureTask<>(() -> instance.leases.withWait(MINUTE).runIfFree("export", "w", MINUTE, task));
+            FutureTask<Boolean> call = new FutureTask<>(
+                    () -> Internals.waiting(instance.leases, MINUTE).runIfFree("export", "w", MINUTE, task));
             new Thread(call, "listener").start();
 
             Instance.await(() -> log.stream().anyMatch(line -> line.matches(".*export is waiting.*stocktaking.*")));
@@ -118,7 +119,7 @@ class WaitingTest {
             service.execute("UPDATE fencing_lease SET run_at = '2021-01-01 00:00:00'");
             service.execute("ALTER TABLE fencing_lease RENAME TO away");
             for (Instance instance : List.of(first, second)) {
-                NamedLeases leases = instance.leases.withMinInterval(MINUTE).withStandby(MINUTE);
+                NamedLeases leases = Internals.standingBy(instance.leases.withMinInterval(MINUTE), MINUTE);
                 assertThatThrownBy(() -> leases.runIfFree("bonus", "w", MINUTE, task))
                         .isInstanceOf(SQLException.class);
                 assertThat(instance.runs).contains(new JobRun("bonus", JobRun.Outcome.FAILED, Duration.ZERO));
@@ -143,12 +144,13 @@ class WaitingTest {
                                 .tryAcquire(name, "holder", MINUTE)
                                 .orElseThrow()
                                 .token());
-                NamedLeases leases = (name.equals("shutdown") ? closing : instance)
-                        .leases.withStandby(name.equals("outlasts") ? Duration.ofNanos(1) : MINUTE);
+                NamedLeases leases = Internals.standingBy(
+                        (name.equals("shutdown") ? closing : instance).leases,
+                        name.equals("outlasts") ? Duration.ofNanos(1) : MINUTE);
                 assertThat(leases.runIfFree(name, "w", MINUTE, execution -> ranOn.add(name)))
                         .isFalse();
             }
-            closing.keeper.stopWaiting();
+            closing.keeper.jobs().stop();
             instance.arbiter
                     .complete(Objects.requireNonNull(holders.get("succeeds")))
                     .orThrow();
@@ -171,18 +173,18 @@ class WaitingTest {
     void aCallThatWaitsTakesOverOrDropsTheDuplicateOrGivesUp(TestDatabase database) throws Exception {
         JobService service = JobService.withShippedTables(database);
         try (Instance instance = new Instance(service, 4)) {
-            NamedLeases once =
-                    instance.leases.withMinInterval(Duration.ofDays(7)).declare("refund");
+            NamedLeases once = Internals.declared(instance.leases.withMinInterval(Duration.ofDays(7)), "refund");
             assertThat(instance.leases.tryAcquire("refund 1", "dead", Duration.ofMillis(500)))
                     .isPresent();
-            assertThat(once.withWait(MINUTE).runIfFree("refund 1", "w", MINUTE, task))
+            assertThat(Internals.waiting(once, MINUTE).runIfFree("refund 1", "w", MINUTE, task))
                     .isTrue();
 
             List<Future<Boolean>> duplicate = new ArrayList<>();
             assertThat(once.runIfFree("refund 2", "w", MINUTE, execution -> {
-                        duplicate.add(instance.threads.submit(
-                                () -> once.withWait(Duration.ofHours(1)).runIfFree("refund 2", "w", MINUTE, task)));
-                        assertThat(once.withWait(Duration.ofMillis(200)).runIfFree("refund 2", "w", MINUTE, task))
+                        duplicate.add(instance.threads.submit(() ->
+                                Internals.waiting(once, Duration.ofHours(1)).runIfFree("refund 2", "w", MINUTE, task)));
+                        assertThat(Internals.waiting(once, Duration.ofMillis(200))
+                                        .runIfFree("refund 2", "w", MINUTE, task))
                                 .isFalse();
                     }))
                     .isTrue();

@@ -49,7 +49,7 @@ public final class FencingRuntime {
     /** The method of {@code JobTable.Builder} and {@code FencedRows} that names a shared counter. */
     public static final String SHARED_COUNTER = "sharedCounter";
 
-    private static final Set<String> ISSUING = Set.of("claim", "claimDue", "completeAndClaimNext", "tryAcquire");
+    private static final Set<String> ISSUING = Set.of("claim", "claimDue", "tryAcquire");
     private static final String BOUND = "dev.fencing.runtime.BoundStatement";
     private static final String BATCH = "dev.fencing.runtime.FencedBatch";
 
@@ -57,7 +57,7 @@ public final class FencingRuntime {
 
     static final Library LIBRARY = Library.named("Fencing")
             .types(STATEMENT)
-            .method(new Returns(STATEMENT), "update", "delete", "bulk", "upsert", "insert", "assertion")
+            .method(new Returns(STATEMENT), "update", "delete", "bulk", "upsert", "insert")
             .method(new Returns(BOUND), "bind")
             .method(new Returns(BATCH), "batch")
             .types(BOUND)
@@ -73,7 +73,7 @@ public final class FencingRuntime {
             .method(new Operation.Executes(Operation.Outcome.ROWS), "execute")
             .types("dev.fencing.runtime.Arbiter")
             .method(new ReturnsOutcome(), "renew", "complete", "fail", "retryLater", "release", "confirm")
-            .types(EXECUTION, "dev.fencing.runtime.Arbiter")
+            .types(EXECUTION)
             .method(new Passes(TRANSACTION), "inTransaction", "runInTransaction")
             .types(TRANSACTION)
             .method(new Returns("java.sql.Connection"), "connection")
@@ -84,14 +84,7 @@ public final class FencingRuntime {
             .types("dev.fencing.runtime.MessageClaim.Claimed")
             .method(new Returns(CLAIM), "claim")
             .types("dev.fencing.runtime.NamedLeases")
-            .method(
-                    new Returns("dev.fencing.runtime.NamedLeases"),
-                    "of",
-                    "withMaxRunTime",
-                    "withMinInterval",
-                    "withWait",
-                    "withStandby",
-                    "declare")
+            .method(new Returns("dev.fencing.runtime.NamedLeases"), "of", "withMaxRunTime", "withMinInterval")
             .method(new BeginsExecution(), "runIfFree")
             .method(new Passes(EXECUTION), "runIfFree")
             .types("dev.fencing.runtime.NonJobWrite")
@@ -104,36 +97,22 @@ public final class FencingRuntime {
             .method(new Returns(DATA_SOURCE), "of")
             .method(new Returns("java.sql.Connection"), "getConnection")
             .types(JOBS)
-            .method(
-                    new Returns(JOBS),
-                    "withIsolation",
-                    "withLease",
-                    "withMaxRunTime",
-                    "withMinInterval",
-                    "withWait",
-                    "withStandby",
-                    "declare")
-            .method(new BeginsExecution(), "runIfFree", "executeIfFree", "executeFencedIfFree")
+            .method(new Returns(JOBS), "withIsolation", "withMinInterval")
+            .method(new BeginsExecution(), "runIfFree", "executeFencedIfFree")
             .method(new Passes(TRANSACTION), "runIfFree")
-            .method(new Passes(EXECUTION), "executeIfFree", "executeFencedIfFree")
+            .method(new Passes(EXECUTION), "executeFencedIfFree")
             .types(TRANSACTIONS)
             .method(new Returns(TRANSACTIONS), "withIsolation")
             .method(new Returns(TRANSACTION), "current")
             .method(new Passes(TRANSACTION), "inTransaction", "runInTransaction")
             .types(EXECUTION)
-            .method(new Passes(TRANSACTION), "joinTransaction")
-            .method(
-                    new Operation.ChecksClaim(),
-                    "joinTransaction",
-                    "throwIfCancelled",
-                    "confirm",
-                    "completeAndClaimNext")
+            .method(new Operation.ChecksClaim(), "throwIfCancelled", "confirm")
             .method(new Operation.ChecksClaim(), "complete", "fail", "retryLater", "release")
             .method(new Operation.ReportsCancellation(), "isCancelled")
-            .types(EXECUTION, "dev.fencing.runtime.Arbiter", TRANSACTIONS)
+            .types(EXECUTION, TRANSACTIONS)
             .method(new Operation.ChecksClaim(), "inTransaction", "runInTransaction")
             .types("dev.fencing.runtime.NamedLeases", JOBS)
-            .method(new Operation.TakesLease(), "tryAcquire", "runIfFree", "executeIfFree", "executeFencedIfFree")
+            .method(new Operation.TakesLease(), "tryAcquire", "runIfFree", "executeFencedIfFree")
             .build();
 
     private FencingRuntime() {}
@@ -154,8 +133,7 @@ public final class FencingRuntime {
     public static boolean presentsEpoch(String type, String method) {
         return type.equals("dev.fencing.runtime.PresentedEpoch")
                 || type.equals(JOBS)
-                || (type.equals("dev.fencing.runtime.WriteScope") && method.equals("job"))
                 || (type.startsWith("dev.fencing.runtime.")
-                        && method.matches("(?:run|join)?(?:[iI]n)?Transaction|runFenced"));
+                        && method.matches("(?:run)?(?:[iI]n)?Transaction|runFenced"));
     }
 }

@@ -1,8 +1,8 @@
 package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.JobAccess;
-import dev.fencing.runtime.JobOperations;
 import dev.fencing.runtime.LeaseKeeper;
+import dev.fencing.runtime.internal.operations.JobOperations;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;

@@ -8,10 +8,11 @@ import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.StartupCheck;
 import dev.fencing.runtime.StartupFinding;
+import dev.fencing.runtime.internal.metrics.FencingMetrics;
 import dev.fencing.runtime.internal.renewal.SeparatePool;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
+import dev.fencing.runtime.internal.startup.StartupProblem;
 import dev.fencing.runtime.internal.startup.TestRunners;
-import dev.fencing.runtime.micrometer.FencingMetrics;
 import dev.fencing.runtime.spring.FencedJobPostProcessor;
 import dev.fencing.runtime.spring.FencedJobs;
 import dev.fencing.runtime.spring.FencedTransactions;
@@ -299,10 +300,10 @@ public final class FencingAutoConfiguration {
                         new LeaseTableSetup(dataSource).checkWrites(table.name()).stream())
                 // Batch update counts matter only for tables with an epoch column. Named leases and fenced transactions
                 // do not use them.
-                .filter(finding -> !(finding instanceof StartupFinding.UnreportedBatchCounts
+                .filter(finding -> !(finding instanceof StartupProblem.UnreportedBatchCounts
                         && properties.epochTables().isEmpty()))
                 // Test databases are often started without durable commits.
-                .filter(finding -> !(finding instanceof StartupFinding.ForgetfulCommits
+                .filter(finding -> !(finding instanceof StartupProblem.ForgetfulCommits
                         && (isTest || TestRunners.isCalledByTest())))
                 .filter(finding -> !properties
                         .ignoredFindings()

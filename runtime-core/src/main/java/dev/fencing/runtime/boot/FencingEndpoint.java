@@ -1,11 +1,11 @@
 package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.JobId;
-import dev.fencing.runtime.JobOperations;
-import dev.fencing.runtime.JobStatus;
 import dev.fencing.runtime.internal.job.DeclaredJobs;
 import dev.fencing.runtime.internal.job.JobRunner;
+import dev.fencing.runtime.internal.job.JobStatus;
 import dev.fencing.runtime.internal.job.Operator;
+import dev.fencing.runtime.internal.operations.JobOperations;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.Principal;

@@ -2,7 +2,7 @@ package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.FencedRows;
 import dev.fencing.runtime.JobTable;
-import dev.fencing.runtime.StartupFinding;
+import dev.fencing.runtime.internal.startup.StartupProblem;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -44,7 +44,7 @@ record FencingProperties(
             throw new IllegalArgumentException(
                     "fencing.runtime.max-run-time must be at least 1ms, but is " + maxRunTime + ".");
         }
-        List<String> known = Arrays.stream(StartupFinding.class.getPermittedSubclasses())
+        List<String> known = Arrays.stream(StartupProblem.class.getPermittedSubclasses())
                 .map(Class::getSimpleName)
                 .toList();
         if (!known.containsAll(ignoredFindings)) {

@@ -1,9 +1,9 @@
 package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.StartupCheck;
-import dev.fencing.runtime.StartupFinding;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
+import dev.fencing.runtime.internal.startup.StartupProblem;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -48,7 +48,7 @@ final class LeaseTableChoice {
         LeaseTableSetup setup = new LeaseTableSetup(pool);
         // Such an instance may be a reader, whose privileges say nothing about those of the workers.
         boolean runsWithoutPrivileges =
-                properties.ignoredFindings().contains(StartupFinding.MissingPrivilege.class.getSimpleName());
+                properties.ignoredFindings().contains(StartupProblem.MissingPrivilege.class.getSimpleName());
         Optional<String> found =
                 runsWithoutPrivileges ? setup.find(name, migrationSchemas) : setup.findUsable(name, migrationSchemas);
         if (!name.contains(".")) {

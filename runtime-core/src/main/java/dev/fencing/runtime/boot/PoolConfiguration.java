@@ -1,6 +1,7 @@
 package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.FencingDataSource;
+import dev.fencing.runtime.JobAccess;
 import dev.fencing.runtime.spring.FencingDataSourcePostProcessor;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -42,7 +43,7 @@ final class PoolConfiguration {
         private static DataSource pool(DataSource dataSource) {
             try {
                 return dataSource.isWrapperFor(FencingDataSource.class)
-                        ? dataSource.unwrap(FencingDataSource.class).pool()
+                        ? JobAccess.pool(dataSource.unwrap(FencingDataSource.class))
                         : dataSource;
             } catch (SQLException | RuntimeException e) {
                 new LogAccessor(PoolConfiguration.class).debug(e, "A DataSource could not be unwrapped for metrics.");

@@ -71,7 +71,7 @@ final class RuntimeStart {
             try {
                 return real.create();
             } catch (ForeignLeaseTableException e) {
-                // The database answers, and an earlier release ran the jobs on it.
+                // The database answers, and other instances may be running the jobs on it.
                 throw e;
             } catch (SQLException | RuntimeException e) {
                 if (!isExpected(e) && !(hasOnlyQuartzJobs && mayStayIdle(e))) {

@@ -1,5 +1,6 @@
 package dev.fencing.runtime.boot;
 
+import dev.fencing.runtime.JobAccess;
 import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.spring.FencedJobPostProcessor;
 import dev.fencing.runtime.spring.FencedJobs;
@@ -52,7 +53,7 @@ final class ShutdownOrder implements ApplicationListener<ContextClosedEvent> {
             return;
         }
         for (String keeper : singletons(LeaseKeeper.class::isInstance)) {
-            ListenerShutdown.whenStopped(context, beans.getBean(keeper, LeaseKeeper.class)::stopWaiting);
+            ListenerShutdown.whenStopped(context, JobAccess.runner(beans.getBean(keeper, LeaseKeeper.class))::stop);
         }
         // Schedulers come first, so that a job's bean is not destroyed while a scheduler is still waiting for it.
         List<String> users = new ArrayList<>(singletons(ShutdownOrder::isScheduler));

@@ -2,7 +2,6 @@ package dev.fencing.runtime.boot;
 
 import dev.fencing.runtime.JobAccess;
 import dev.fencing.runtime.LeaseKeeper;
-import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.TableHome;
 import dev.fencing.runtime.internal.store.NameRows;
@@ -27,7 +26,9 @@ final class TenantTables {
     static BooleanSupplier exist(LeaseKeeper keeper, @Nullable DataSource pool) {
         AtomicBoolean isFound = new AtomicBoolean();
         Thread search = new Thread(
-                () -> isFound.set(pool != null && hasSeveral(pool, JobAccess.rows(keeper))), "fencing-tenants");
+                () -> isFound.set(
+                        pool != null && hasSeveral(pool, JobAccess.names(keeper).rows())),
+                "fencing-tenants");
         search.setDaemon(true);
         search.start();
         return () -> isFound.get() || JobAccess.renewals(keeper).routes().hasTenants();
@@ -56,10 +57,7 @@ final class TenantTables {
 
     private static Optional<TableHome> writableTable(DataSource target, NameRows rows) {
         try {
-            return Optional.of(OwnWork.inOwnStatement(target, connection -> {
-                        Jdbc.execute(connection, rows.jobs().sql("SELECT 1 FROM {jobs} WHERE 1 = 0"));
-                        return TableHome.of(connection, rows.dialect(), rows.jobs());
-                    }))
+            return Optional.of(OwnWork.inOwnStatement(target, rows::home))
                     .filter(home -> !home.server().orElseThrow().isReadOnly());
         } catch (SQLException | RuntimeException noLeaseTable) {
             return Optional.empty();

@@ -1,6 +1,6 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.StartupFinding;
+import dev.fencing.runtime.internal.startup.StartupProblem;
 import java.lang.reflect.Method;
 import java.sql.Array;
 import java.sql.CallableStatement;
@@ -99,8 +99,8 @@ final class AheadOfTimeHints implements BeanFactoryInitializationAotProcessor {
             hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
         }
         // The names in fencing.runtime.ignored-findings are compared with the subclasses.
-        hints.reflection().registerType(StartupFinding.class);
-        Stream.of(StartupFinding.class.getPermittedSubclasses())
+        hints.reflection().registerType(StartupProblem.class);
+        Stream.of(StartupProblem.class.getPermittedSubclasses())
                 .forEach(finding -> hints.reflection().registerType(finding));
         hints.resources().registerPattern("META-INF/fencing/tables");
     }

@@ -1,7 +1,7 @@
 package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.CurrentJob;
-import dev.fencing.runtime.FencingDataSource;
+import dev.fencing.runtime.internal.fence.ConnectionFence;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -70,7 +70,7 @@ final class BatchOwnership implements MethodInterceptor {
                 .toList();
         try {
             for (ConnectionHolder holder : holders) {
-                if (!FencingDataSource.isFenced(holder.getConnection())) {
+                if (!ConnectionFence.isFenced(holder.getConnection())) {
                     return false;
                 }
             }

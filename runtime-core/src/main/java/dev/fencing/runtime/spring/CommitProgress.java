@@ -1,6 +1,8 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.TransactionFence;
+import dev.fencing.runtime.Execution;
+import dev.fencing.runtime.JobAccess;
+import dev.fencing.runtime.internal.fence.TransactionFence;
 import java.sql.SQLException;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -14,8 +16,8 @@ final class CommitProgress implements TransactionSynchronization, PriorityOrdere
     private final TransactionFence fence;
     private boolean isCommitted;
 
-    CommitProgress(TransactionFence fence) {
-        this.fence = fence;
+    CommitProgress(Execution execution) {
+        this.fence = new TransactionFence(JobAccess.newRunningJob(execution));
     }
 
     TransactionFence fence() {

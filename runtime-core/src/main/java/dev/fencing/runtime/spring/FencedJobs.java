@@ -1,6 +1,5 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.CurrentJob;
 import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
@@ -13,7 +12,6 @@ import dev.fencing.runtime.internal.job.JobRunner;
 import dev.fencing.runtime.internal.job.JobSpec;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Optional;
 import org.springframework.transaction.annotation.Isolation;
 
 /**
@@ -33,16 +31,14 @@ import org.springframework.transaction.annotation.Isolation;
  */
 public final class FencedJobs {
 
-    private final NamedLeases leases;
+    private final JobRunner<Execution> runner;
+    private final JobSpec spec;
     private final FencedTransactions transactions;
-    private final String worker;
-    private final Duration lease;
 
-    private FencedJobs(NamedLeases leases, FencedTransactions transactions, String worker, Duration lease) {
-        this.leases = leases;
+    private FencedJobs(JobRunner<Execution> runner, JobSpec spec, FencedTransactions transactions) {
+        this.runner = runner;
+        this.spec = spec;
         this.transactions = transactions;
-        this.worker = worker;
-        this.lease = lease;
     }
 
     /**
@@ -52,7 +48,7 @@ public final class FencedJobs {
      * @param lease how long a name stays taken without a renewal
      */
     public static FencedJobs of(NamedLeases leases, FencedTransactions transactions, String worker, Duration lease) {
-        return new FencedJobs(leases, transactions, worker, lease);
+        return new FencedJobs(JobAccess.runner(leases), JobAccess.spec(leases).by(worker, lease), transactions);
     }
 
     /**
@@ -60,19 +56,7 @@ public final class FencedJobs {
      * {@link #executeFencedIfFree} chooses its own.
      */
     public FencedJobs withIsolation(Isolation isolation) {
-        return new FencedJobs(leases, transactions.withIsolation(isolation), worker, lease);
-    }
-
-    /** Returns a copy that keeps a name for this long without a renewal. */
-    public FencedJobs withLease(Duration duration) {
-        return new FencedJobs(leases, transactions, worker, duration);
-    }
-
-    /**
-     * Returns a copy that gives up a name when its job has run for this long; see {@link NamedLeases#withMaxRunTime}.
-     */
-    public FencedJobs withMaxRunTime(Duration limit) {
-        return new FencedJobs(leases.withMaxRunTime(limit), transactions, worker, lease);
+        return new FencedJobs(runner, spec, transactions.withIsolation(isolation));
     }
 
     /**
@@ -80,41 +64,29 @@ public final class FencedJobs {
      * {@link NamedLeases#withMinInterval}.
      */
     public FencedJobs withMinInterval(Duration interval) {
-        return new FencedJobs(leases.withMinInterval(interval), transactions, worker, lease);
+        return new FencedJobs(runner, spec.withMinInterval(interval), transactions);
     }
 
-    /** Returns a copy that waits for a name that is held, for at most this time; see {@link NamedLeases#withWait}. */
-    public FencedJobs withWait(Duration limit) {
-        return new FencedJobs(leases.withWait(limit), transactions, worker, lease);
-    }
-
-    /**
-     * Returns a copy that stands by for a name that is held, and runs the job on another thread unless the holder
-     * succeeds; see {@link NamedLeases#withStandby}.
-     */
-    public FencedJobs withStandby(Duration limit) {
-        return new FencedJobs(leases.withStandby(limit), transactions, worker, lease);
-    }
-
-    /** Returns a copy whose runs the metrics count under this job; see {@link NamedLeases#declare}. */
-    public FencedJobs declare(String job) {
-        return new FencedJobs(leases.declare(job), transactions, worker, lease);
+    /** Tells the listeners that a job exists, and returns a copy whose runs they receive under that job's name. */
+    FencedJobs declare(String job) {
+        runner.announce(job);
+        return new FencedJobs(runner, spec.declaredAs(job, spec.owner()), transactions);
     }
 
     JobRunner<Execution> runner() {
-        return JobAccess.runner(leases);
+        return runner;
     }
 
     JobSpec spec() {
-        return JobAccess.spec(leases).by(worker, lease);
+        return spec;
     }
 
     boolean isRunningHere(String name) {
-        return leases.isRunningHere(name);
+        return runner.isRunningHere(JobId.of(name));
     }
 
     FencedJobs withTimeout(int seconds) {
-        return new FencedJobs(leases, transactions.withTimeout(seconds), worker, lease);
+        return new FencedJobs(runner, spec, transactions.withTimeout(seconds));
     }
 
     /**
@@ -139,31 +111,6 @@ public final class FencedJobs {
      */
     public <X extends Exception> boolean executeFencedIfFree(String name, Task<X> task) throws X {
         return this.<X>underLease(name, fencingEach(name, task));
-    }
-
-    /**
-     * Acquires a name, runs the task without a transaction, and frees the name. Only the transactions that the task
-     * begins through {@link FencedTransactions} are fenced; {@link #executeFencedIfFree} fences all.
-     *
-     * @return whether the task ran; false if the name is taken
-     * @throws ExecutionCancelledException if the lease was lost
-     * @deprecated Use {@link #executeFencedIfFree}, which leaves no commit of the task unfenced.
-     */
-    @Deprecated(since = "0.3.0")
-    public <X extends Exception> boolean executeIfFree(String name, Task<X> task) throws X {
-        FencedTransactions.requireNoTransaction();
-        Optional<Execution> outerJob = CurrentJob.execution();
-        return this.<X>underLease(name, execution -> {
-            // Within another job, the commits between the task's fenced transactions stay under that job's lease.
-            if (outerJob.isPresent()) {
-                transactions.<X>fenceEach(outerJob.get(), () -> task.run(execution));
-            } else {
-                JobThread.<Boolean, X>run(() -> {
-                    task.run(execution);
-                    return true;
-                });
-            }
-        });
     }
 
     /** Returns the body of a job with one transaction. It throws now if that could not begin, before any claim. */
@@ -195,7 +142,7 @@ public final class FencedJobs {
 
     boolean isDone(String name) {
         try {
-            return leases.isDone(name);
+            return runner.isDone(JobId.of(name));
         } catch (SQLException e) {
             throw SpringFailures.translate(JobId.of(name), e);
         }
@@ -204,7 +151,7 @@ public final class FencedJobs {
     private <X extends Exception> boolean underLease(String name, Task<X> task) throws X {
         transactions.requireDatabase();
         try {
-            return runner().run(spec(), name, task::run);
+            return runner.run(spec, name, task::run);
         } catch (SQLException e) {
             throw SpringFailures.translate(JobId.of(name), e);
         } catch (RuntimeException e) {

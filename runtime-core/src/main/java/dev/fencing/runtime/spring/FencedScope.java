@@ -2,7 +2,7 @@ package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.FencingDataSource;
-import dev.fencing.runtime.WriteScope;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class FencedScope implements TransactionSynchronization, PriorityOrdered {
 
     /** Returns the scope of this thread's transaction, if that is fenced and still open. */
     static Optional<FencedScope> current() {
-        if (!WriteScope.isInJob() || !TransactionSynchronizationManager.isSynchronizationActive()) {
+        if (!ThreadScope.isInJob() || !TransactionSynchronizationManager.isSynchronizationActive()) {
             return Optional.empty();
         }
         return TransactionSynchronizationManager.getSynchronizations().stream()

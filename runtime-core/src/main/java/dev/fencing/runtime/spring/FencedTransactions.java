@@ -6,7 +6,7 @@ import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.FencingDataSource;
 import dev.fencing.runtime.NonJobWrite;
-import dev.fencing.runtime.WriteScope;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 import dev.fencing.runtime.internal.jdbc.NoDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,11 +31,20 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class FencedTransactions {
 
+    private final PlatformTransactionManager manager;
+    private final DataSource dataSource;
     private final SpringTransaction transaction;
     private final boolean isWrapped;
     private final NonJobScope nonJobScope;
 
-    private FencedTransactions(SpringTransaction transaction, boolean isWrapped, @Nullable NonJobScope registered) {
+    private FencedTransactions(
+            PlatformTransactionManager manager,
+            DataSource dataSource,
+            SpringTransaction transaction,
+            boolean isWrapped,
+            @Nullable NonJobScope registered) {
+        this.manager = manager;
+        this.dataSource = dataSource;
         this.transaction = transaction;
         this.isWrapped = isWrapped;
         this.nonJobScope = registered != null ? registered : new NonJobScope(this);
@@ -49,10 +58,9 @@ public final class FencedTransactions {
      */
     public static FencedTransactions of(PlatformTransactionManager manager, DataSource dataSource) {
         refuseJta(manager);
-        SpringTransaction transaction =
-                new SpringTransaction(manager, dataSource, Isolation.DEFAULT, TransactionDefinition.TIMEOUT_DEFAULT);
+        SpringTransaction transaction = new SpringTransaction(manager, dataSource);
         if (dataSource instanceof NoDatabase) {
-            return new FencedTransactions(transaction, true, null);
+            return new FencedTransactions(manager, dataSource, transaction, true, null);
         }
         boolean isWrapped;
         try {
@@ -64,7 +72,7 @@ public final class FencedTransactions {
             }
             isWrapped = true;
         }
-        FencedTransactions transactions = new FencedTransactions(transaction, isWrapped, null);
+        FencedTransactions transactions = new FencedTransactions(manager, dataSource, transaction, isWrapped, null);
         if (!isWrapped && manager instanceof ConfigurableTransactionManager configurable) {
             configurable.addListener(transactions.nonJobScope);
         }
@@ -74,21 +82,15 @@ public final class FencedTransactions {
     /** Returns a copy whose transactions run at this isolation level instead of the pool's. */
     public FencedTransactions withIsolation(Isolation isolation) {
         return new FencedTransactions(
-                new SpringTransaction(
-                        transaction.manager(),
-                        transaction.dataSource(),
-                        Objects.requireNonNull(isolation),
-                        transaction.timeoutSeconds()),
+                manager,
+                dataSource,
+                transaction.withIsolation(Objects.requireNonNull(isolation)),
                 isWrapped,
                 nonJobScope);
     }
 
     FencedTransactions withTimeout(int seconds) {
-        return new FencedTransactions(
-                new SpringTransaction(
-                        transaction.manager(), transaction.dataSource(), transaction.isolation(), seconds),
-                isWrapped,
-                nonJobScope);
+        return new FencedTransactions(manager, dataSource, transaction.withTimeout(seconds), isWrapped, nonJobScope);
     }
 
     /**
@@ -158,7 +160,7 @@ public final class FencedTransactions {
                 && (isWrapped || FencedScope.current().isPresent())) {
             return;
         }
-        if (WriteScope.isInJob()) {
+        if (ThreadScope.isInJob()) {
             throw new IllegalStateException("A job called a non-job writer where its commits are not fenced."
                     + " Run the job with @FencedJob or FencedJobs.executeFencedIfFree.");
         }
@@ -166,13 +168,13 @@ public final class FencedTransactions {
             throw new IllegalStateException(
                     "No transaction is open. Make the method @Transactional, and call it from another bean.");
         }
-        if (transaction.dataSource() instanceof NoDatabase) {
+        if (dataSource instanceof NoDatabase) {
             // A test on an unsupported database has no guards to pass.
             return;
         }
         Connection connection = transaction.connection();
         try {
-            GuardSetting.clearAtEnd(transaction.manager(), connection, NonJobWrite.inTransaction(connection)::close);
+            GuardSetting.clearAtEnd(manager, connection, NonJobWrite.inTransaction(connection)::close);
         } catch (SQLException e) {
             throw SpringFailures.translate(e);
         }
@@ -184,7 +186,7 @@ public final class FencedTransactions {
      */
     <X extends Exception> void joinTestTransaction(Execution execution, FencingDataSource.Task<X> task)
             throws SQLException, X {
-        TransactionStatus status = transaction.manager().getTransaction(TransactionDefinition.withDefaults());
+        TransactionStatus status = manager.getTransaction(TransactionDefinition.withDefaults());
         try {
             task.run();
             status.flush();
@@ -193,16 +195,16 @@ public final class FencedTransactions {
             transaction.rollBack(status, failure);
             throw failure;
         }
-        transaction.manager().commit(status);
+        manager.commit(status);
     }
 
     boolean hasDatabase() {
-        return !(transaction.dataSource() instanceof NoDatabase);
+        return !(dataSource instanceof NoDatabase);
     }
 
     /** Throws if the application has started without the runtime's database or transaction manager. */
     void requireDatabase() {
-        if (transaction.dataSource() instanceof NoDatabase absent) {
+        if (dataSource instanceof NoDatabase absent) {
             throw absent.refusal();
         }
     }
@@ -215,20 +217,19 @@ public final class FencedTransactions {
     /** Runs the task with each of its commits fenced, and begins no transaction. */
     <X extends Exception> void fenceEach(Execution execution, FencingDataSource.Task<X> task) throws X {
         JobThread.<Boolean, X>run(() -> {
-            FencingDataSource.of(transaction.dataSource()).<X>runFenced(execution, task);
+            FencingDataSource.of(dataSource).<X>runFenced(execution, task);
             return true;
         });
     }
 
     /** Runs the work while the thread's transaction, if it has one, is suspended. */
     <T, X extends Exception> T outsideTransaction(JobThread.Body<T, X> work) throws SQLException, X {
-        TransactionStatus suspension = transaction
-                .manager()
-                .getTransaction(new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NOT_SUPPORTED));
+        TransactionStatus suspension = manager.getTransaction(
+                new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NOT_SUPPORTED));
         try {
             return work.run();
         } finally {
-            transaction.manager().commit(suspension);
+            manager.commit(suspension);
         }
     }
 
@@ -237,11 +238,11 @@ public final class FencedTransactions {
     }
 
     boolean isWritableOutsideJob() {
-        return !WriteScope.isInJob()
+        return !ThreadScope.isInJob()
                 && TransactionSynchronizationManager.isSynchronizationActive()
                 && TransactionSynchronizationManager.isActualTransactionActive()
                 && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                && TransactionSynchronizationManager.hasResource(transaction.dataSource());
+                && TransactionSynchronizationManager.hasResource(dataSource);
     }
 
     /** Compares names, because the class cannot be loaded without JTA. */

@@ -1,8 +1,8 @@
 package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.LeaseKeeper;
-import dev.fencing.runtime.WriteScope;
 import dev.fencing.runtime.internal.fence.Fences;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.startup.TestRunners;
 import java.sql.Connection;
@@ -70,7 +70,7 @@ public final class FixtureWritesPostProcessor implements BeanPostProcessor, Orde
 
     /** A job that has joined a test's transaction counts as a fixture, since that transaction is not fenced. */
     private static boolean isInJob() {
-        return WriteScope.isInJob()
+        return ThreadScope.isInJob()
                 || StackWalker.getInstance()
                         .walk(frames -> frames.filter(
                                         frame -> JOB_RUNNERS.contains(frame.getClassName()) || isJoinedTest(frame))

@@ -1,6 +1,6 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.Discard;
+import dev.fencing.runtime.internal.jdbc.Resets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.springframework.core.PriorityOrdered;
@@ -96,7 +96,7 @@ final class GuardSetting implements TransactionSynchronization, PriorityOrdered 
             step.run();
         } catch (SQLException | RuntimeException e) {
             isCleared = true;
-            Discard.connection(connection, e);
+            Resets.discard(connection, e);
             LOGGER.warn(e, "A connection could not be reset after its transaction, and was discarded.");
         } finally {
             if (wasInterrupted) {

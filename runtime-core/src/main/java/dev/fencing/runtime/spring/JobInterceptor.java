@@ -93,9 +93,6 @@ final class JobInterceptor implements MethodInterceptor {
     private boolean run(BeanJob job, String name, Origin origin, Call call) throws Exception {
         FencedJobs jobs = job.jobs();
         JobSpec spec = job.spec().withTick(job.tick(call.invocation));
-        if (job.method().options().throwsAtOnce(spec, () -> jobs.isRunningHere(name))) {
-            spec = spec.with(JobSpec.DEFAULTS.ifHeld());
-        }
         FencedJobs.Task<Exception> body;
         if (joinsTestTransaction.getAsBoolean()) {
             // The transaction of a @Transactional test outlasts the run, so the claim is checked on another connection.

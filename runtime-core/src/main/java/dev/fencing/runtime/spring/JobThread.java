@@ -1,6 +1,6 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.WriteScope;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ final class JobThread {
     /** Runs the body as job code, which decides itself which of its commits are fenced. No transaction may be open. */
     static <T extends @Nullable Object, X extends Exception> T run(Body<T, X> body) throws X {
         Runnable restore = hideOpenSessions();
-        WriteScope scope = WriteScope.unfenced();
+        ThreadScope scope = ThreadScope.unfenced();
         try (scope) {
             return body.run();
         } catch (SQLException e) {

@@ -4,6 +4,7 @@ import dev.fencing.runtime.FencedOutException;
 import dev.fencing.runtime.FencedRead;
 import dev.fencing.runtime.FencedRows;
 import dev.fencing.runtime.FencedTransaction;
+import dev.fencing.runtime.JobAccess;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import java.sql.SQLException;
@@ -63,7 +64,7 @@ public final class LockedLoad<T> {
                 .getEntityDescriptor(type)
                 .forEachAttributeMapping(attribute ->
                         attribute.forEachSelectable((index, column) -> requireSafe(type, column, rows.epochColumn())));
-        return new LockedLoad<>(entityManager, type, FencedRead.stamping("1", rows));
+        return new LockedLoad<>(entityManager, type, JobAccess.stampingRead("1", rows));
     }
 
     /**

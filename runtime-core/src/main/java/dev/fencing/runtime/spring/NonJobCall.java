@@ -1,6 +1,5 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.WriteScope;
 import dev.fencing.runtime.internal.fence.ThreadScope;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ final class NonJobCall {
     static @Nullable Object proceed(
             MethodInvocation call, @Nullable FencedTransactions unwrapped, @Nullable BackgroundWrites watch)
             throws Throwable {
-        if (WriteScope.isInJob()) {
+        if (ThreadScope.isInJob()) {
             return call.proceed();
         }
         boolean wasDeliberate = IS_DELIBERATE.get() != null;

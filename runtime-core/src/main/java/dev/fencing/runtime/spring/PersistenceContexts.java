@@ -1,6 +1,6 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.WriteScope;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 import jakarta.persistence.CacheRetrieveMode;
 import jakarta.persistence.CacheStoreMode;
 import jakarta.persistence.EntityManager;
@@ -89,7 +89,7 @@ final class PersistenceContexts {
                 Consumer<EntityManager> own = (Consumer<EntityManager>)
                         new DirectFieldAccessor(factory).getPropertyValue("entityManagerInitializer");
                 Consumer<EntityManager> bypass = entityManager -> {
-                    if (WriteScope.isInJob()) {
+                    if (ThreadScope.isInJob()) {
                         bypassCaches(entityManager);
                     }
                 };

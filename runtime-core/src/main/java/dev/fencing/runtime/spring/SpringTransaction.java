@@ -4,7 +4,9 @@ import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.FencingDataSource;
-import dev.fencing.runtime.WriteScope;
+import dev.fencing.runtime.JobAccess;
+import dev.fencing.runtime.internal.fence.ConnectionFence;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import org.springframework.core.log.LogAccessor;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Isolation;
@@ -22,15 +25,39 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The steps of a fenced transaction on a Spring transaction manager. */
-record SpringTransaction(
-        PlatformTransactionManager manager, DataSource dataSource, Isolation isolation, int timeoutSeconds) {
+final class SpringTransaction {
 
     private static final LogAccessor LOGGER = new LogAccessor("dev.fencing.runtime.spring.FencedTransactions");
+
+    private final PlatformTransactionManager manager;
+    private final DataSource dataSource;
+    private final Isolation isolation;
+    private final int timeoutSeconds;
+
+    SpringTransaction(PlatformTransactionManager manager, DataSource dataSource) {
+        this(manager, dataSource, Isolation.DEFAULT, TransactionDefinition.TIMEOUT_DEFAULT);
+    }
+
+    private SpringTransaction(
+            PlatformTransactionManager manager, DataSource dataSource, Isolation isolation, int timeoutSeconds) {
+        this.manager = manager;
+        this.dataSource = dataSource;
+        this.isolation = isolation;
+        this.timeoutSeconds = timeoutSeconds;
+    }
+
+    SpringTransaction withIsolation(Isolation level) {
+        return new SpringTransaction(manager, dataSource, level, timeoutSeconds);
+    }
+
+    SpringTransaction withTimeout(int seconds) {
+        return new SpringTransaction(manager, dataSource, isolation, seconds);
+    }
 
     /** Begins a transaction, runs the work, flushes, checks the claim and commits. */
     <T extends @Nullable Object, X extends Exception> T run(Execution execution, FencedTransaction.Work<T, X> work)
             throws X {
-        CommitProgress progress = new CommitProgress(execution.newFence());
+        CommitProgress progress = new CommitProgress(execution);
         try {
             return JobThread.run(() -> attempt(execution, progress, work));
         } catch (DataAccessException | UnexpectedRollbackException failure) {
@@ -54,7 +81,7 @@ record SpringTransaction(
     /** Whether the connection of this thread's transaction comes from a {@link FencingDataSource}. */
     boolean isWrapped() {
         try {
-            return FencingDataSource.isWrapped(connection());
+            return ConnectionFence.of(connection()).isPresent();
         } catch (SQLException e) {
             throw SpringFailures.translate(e);
         }
@@ -86,7 +113,7 @@ record SpringTransaction(
         TransactionStatus status = manager.getTransaction(definition);
         // The scope fences the further transactions of the work and of Spring's callbacks. It opens only now, so that a
         // statement with which the application prepares its connections does not start a second fence in this one.
-        WriteScope scope = WriteScope.job(execution);
+        ThreadScope scope = ThreadScope.job(JobAccess.newRunningJob(execution));
         try (scope) {
             runWork(status, progress, work, result);
             manager.commit(status);
@@ -102,7 +129,8 @@ record SpringTransaction(
             GuardSetting.releaseAtEnd(manager, connection, progress.fence()::release);
             PersistenceContexts.bypassCaches();
             boolean isWrapped = isWrapped();
-            result.add(progress.fence().<T, X>run(connection, transaction -> {
+            result.add(progress.fence().<T, X>run(connection, body -> {
+                FencedTransaction transaction = JobAccess.transaction(body);
                 TransactionSynchronizationManager.registerSynchronization(
                         new FencedScope(transaction, connection, isWrapped));
                 T value = work.run(transaction);
@@ -138,7 +166,7 @@ record SpringTransaction(
      */
     private void throwIfSuperseded(Execution execution, RuntimeException failure) {
         try {
-            JobThread.run(() -> attempt(execution, new CommitProgress(execution.newFence()), transaction -> true));
+            JobThread.run(() -> attempt(execution, new CommitProgress(execution), transaction -> true));
         } catch (ExecutionCancelledException lost) {
             lost.addSuppressed(failure);
             throw lost;

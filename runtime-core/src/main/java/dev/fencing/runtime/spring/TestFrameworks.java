@@ -1,6 +1,6 @@
 package dev.fencing.runtime.spring;
 
-import dev.fencing.runtime.WriteScope;
+import dev.fencing.runtime.internal.fence.ThreadScope;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -15,7 +15,7 @@ final class TestFrameworks {
     /** Whether the thread is in the transaction of a {@code @Transactional} test. */
     static boolean isInTestTransaction() {
         return TransactionSynchronizationManager.isActualTransactionActive()
-                && !WriteScope.isInJob()
+                && !ThreadScope.isInJob()
                 && method("org.springframework.test.context.transaction.TestTransaction", "isActive")
                         .map(isActive -> Boolean.TRUE.equals(ReflectionUtils.invokeMethod(isActive, null)))
                         .orElse(false);

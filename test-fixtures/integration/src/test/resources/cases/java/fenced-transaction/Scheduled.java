@@ -51,10 +51,6 @@ class Scheduled {
         });
     }
 
-    void withToken(Arbiter arbiter, FencingToken token) throws SQLException {
-        arbiter.inTransaction(pool, token, tx -> ledger.add(tx));
-    }
-
     @NonJobWriter(tables = "ledger", reason = "the reset button")
     int reset(String sql) throws SQLException {
         // expect: UnverifiableSql

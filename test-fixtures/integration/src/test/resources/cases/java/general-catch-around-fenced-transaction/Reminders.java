@@ -25,7 +25,7 @@ record Reminders(FencedJobs jobs, FencedTransactions transactions, Arbiter arbit
 
     // expect: FencedOutSwallowed
     void inTheJobsLambda(List<Long> parcels) {
-        jobs.executeIfFree("reminders", run -> {
+        jobs.executeFencedIfFree("reminders", run -> {
             for (long parcel : parcels) {
                 try {
                     transactions.runInTransaction(run, tx -> mark(parcel));
@@ -79,17 +79,6 @@ record Reminders(FencedJobs jobs, FencedTransactions transactions, Arbiter arbit
     }
 
     // expect: FencedOutSwallowed
-    void withoutAKeeper(Claim claim, List<Long> parcels) {
-        for (long parcel : parcels) {
-            try {
-                arbiter.inTransaction(pool, claim.token(), tx -> parcel);
-            } catch (Exception e) {
-                continue;
-            }
-        }
-    }
-
-    // expect: FencedOutSwallowed
     @Retryable
     public void retriedUnderTheSameClaim(Execution run) {
         one(run, 1);
@@ -98,7 +87,7 @@ record Reminders(FencedJobs jobs, FencedTransactions transactions, Arbiter arbit
     // expect: none
     @Retryable
     public void retriedUnderANewLease() {
-        jobs.executeIfFree("reminders", run -> one(run, 1));
+        jobs.executeFencedIfFree("reminders", run -> one(run, 1));
     }
 
     // expect: none
@@ -165,7 +154,7 @@ record Reminders(FencedJobs jobs, FencedTransactions transactions, Arbiter arbit
     void aLeaseForEachParcel(List<Long> parcels) {
         for (long parcel : parcels) {
             try {
-                jobs.executeIfFree("parcel-" + parcel, run -> one(run, parcel));
+                jobs.executeFencedIfFree("parcel-" + parcel, run -> one(run, parcel));
                 archive.archive(parcel);
             } catch (Exception e) {
                 System.err.println(e);

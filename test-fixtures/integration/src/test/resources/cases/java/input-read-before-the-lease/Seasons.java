@@ -49,7 +49,7 @@ record Seasons(FencedJobs jobs, FencedTransactions transactions, JdbcTemplate jd
     // expect: UnlockedRead
     void inserted(long team) {
         int goals = fixtures.goals(team);
-        jobs.executeIfFree("table", run -> transactions.runInTransaction(run, tx ->
+        jobs.executeFencedIfFree("table", run -> transactions.runInTransaction(run, tx ->
                 jdbc.update("INSERT INTO league_table (team, goals) VALUES (?, ?)", team, goals)));
     }
 

@@ -43,7 +43,7 @@ class Billing {
     // expect: none
     public void outside() {
         jobs.runIfFree("a", tx -> {});
-        jobs.executeIfFree("b", execution -> transactions.runInTransaction(execution, tx -> {}));
+        jobs.executeFencedIfFree("b", execution -> transactions.runInTransaction(execution, tx -> {}));
         invoices.send(1);
     }
 
@@ -99,7 +99,7 @@ class Billing {
         }
 
         private void begin() {
-            jobs.executeIfFree("nightly", execution -> {});
+            jobs.executeFencedIfFree("nightly", execution -> {});
         }
 
         // expect: none

@@ -36,7 +36,8 @@ class Handover {
             next = keeper.run(next.get(), execution -> {
                 // expect: none
                 EMPTY.bind(execution).set("sku", "A-100").execute(dataSource).orThrow();
-                return execution.completeAndClaimNext("worker", LEASE);
+                execution.complete();
+                return arbiter.claimDue(1, "worker", LEASE).stream().findFirst();
             });
         }
     }
@@ -49,7 +50,8 @@ class Handover {
             // expect: none
             try {
                 EMPTY.bind(claim.token()).set("sku", "A-100").execute(dataSource).orThrow();
-                next = arbiter.completeAndClaimNext(claim.token(), "worker", LEASE);
+                arbiter.complete(claim.token()).orThrow();
+                next = arbiter.claimDue(1, "worker", LEASE).stream().findFirst();
             } catch (FencedOutException replaced) {
                 next = arbiter.claimDue(1, "worker", LEASE).stream().findFirst();
             }

@@ -86,7 +86,7 @@ class Rounds {
 
     void madeUp(Claim claim) throws SQLException {
         // expect: EpochNotFromClaim
-        reset("A-100", claim.remaining().toMillis());
+        reset("A-100", claim.jobId().hashCode());
     }
 
     @FencedWrite("inventory")

@@ -3,7 +3,9 @@ package com.example.depot;
 import dev.fencing.annotations.FencedJob;
 import dev.fencing.annotations.NonJobWriter;
 import dev.fencing.runtime.CurrentJob;
+import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.spring.FencedJobs;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.scheduling.annotation.Async;
@@ -13,6 +15,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.web.bind.annotation.PostMapping;
 
 class Threads {
+    private NamedLeases leases;
     record Closed() {}
 
     Dao dao;
@@ -64,7 +67,7 @@ class Threads {
     }
 
     @PostMapping("/close")
-    public void request() {
+    public void request() throws Exception {
         // expect: none
         helper.later();
         pool.execute(desk::close);
@@ -72,7 +75,7 @@ class Threads {
         helper.asJob(dao::close);
 
         // expect: UnfencedWrite
-        jobs.executeIfFree("lease only", execution -> desk.close());
+        leases.runIfFree("lease only", "worker", Duration.ofMinutes(1), execution -> desk.close());
 
         // expect: UnfencedWrite
         helper.asJob(() -> pool.execute(desk::close));

@@ -60,10 +60,6 @@ class Scheduled(private val pool: DataSource, private val leases: NamedLeases, p
         }
     }
 
-    fun withToken(arbiter: Arbiter, token: FencingToken) {
-        arbiter.inTransaction<_, Exception>(pool, token) { ledger.add(it) }
-    }
-
     @NonJobWriter(tables = ["ledger"], reason = "the reset button")
     fun reset(sql: String): Int {
         // expect: UnverifiableSql

@@ -51,7 +51,7 @@ class Seasons(
     // expect: UnlockedRead
     fun inserted(team: Long) {
         val goals = fixtures.goals(team)
-        jobs.executeIfFree<Exception>("table") { run ->
+        jobs.executeFencedIfFree<Exception>("table") { run ->
             transactions.runInTransaction<Exception>(run) { jdbc.update("INSERT INTO league_table (team, goals) VALUES (?, ?)", team, goals) }
         }
     }

@@ -41,7 +41,7 @@ class Billing(
     // expect: none
     fun outside() {
         jobs.runIfFree<Exception>("a") {}
-        jobs.executeIfFree<Exception>("b") { transactions.runInTransaction<Exception>(it) {} }
+        jobs.executeFencedIfFree<Exception>("b") { transactions.runInTransaction<Exception>(it) {} }
         invoices.send(1)
     }
 
@@ -87,7 +87,7 @@ class Service(private val jobs: FencedJobs) {
     fun nightly() = begin()
 
     private fun begin() {
-        jobs.executeIfFree<Exception>("nightly") {}
+        jobs.executeFencedIfFree<Exception>("nightly") {}
     }
 
     // expect: none

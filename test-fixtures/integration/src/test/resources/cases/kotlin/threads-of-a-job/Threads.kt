@@ -3,7 +3,9 @@ package com.example.depot
 import dev.fencing.annotations.FencedJob
 import dev.fencing.annotations.NonJobWriter
 import dev.fencing.runtime.CurrentJob
+import dev.fencing.runtime.NamedLeases
 import dev.fencing.runtime.spring.FencedJobs
+import java.time.Duration
 import java.util.concurrent.ExecutorService
 import org.springframework.context.ApplicationEventPublisher
 import org.springframework.scheduling.annotation.Async
@@ -22,6 +24,8 @@ class Threads(
     private val pool: ExecutorService,
     private val events: ApplicationEventPublisher,
 ) {
+    private lateinit var leases: NamedLeases
+
     class Closed
 
     // expect: none
@@ -72,7 +76,7 @@ class Threads(
         helper.asJob(dao::close)
 
         // expect: UnfencedWrite
-        jobs.executeIfFree<Exception>("lease only") { desk.close() }
+        leases.runIfFree("lease only", "worker", Duration.ofMinutes(1)) { desk.close() }
 
         // expect: UnfencedWrite
         helper.asJob { pool.execute(desk::close) }

@@ -140,10 +140,6 @@ public final class PathFixes {
 
     /** Returns the fix for code that has a claim, but writes on a connection that does not check it. */
     private String underClaim(Member member) {
-        if (graph.body(member).syntax().calls().stream()
-                .anyMatch(call -> call.name().equals("executeIfFree"))) {
-            return "Replace FencedJobs.executeIfFree with executeFencedIfFree.";
-        }
         return SpringPresence.of(graph).isAbsent(member)
                         || new Roles(graph.module()).takes(member, FencingRuntime.TRANSACTION)
                 ? "Write on tx.connection() of a FencedTransaction."

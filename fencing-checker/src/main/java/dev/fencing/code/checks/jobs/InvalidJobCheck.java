@@ -170,9 +170,7 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
 
     private Optional<Refusal> combination() {
         String ifTaken = job.ifTaken();
-        if (ifTaken.equals("THROW_UNLESS_DONE") && job.isEmpty("minInterval")) {
-            return refuse("THROW_UNLESS_DONE has no minInterval", "Set minInterval to how long a run counts as done.");
-        } else if (job.resumesAfterCrash() && !job.skipsAtOnce()) {
+        if (job.resumesAfterCrash() && !job.skipsAtOnce()) {
             return refuse(
                     "a job with ifTaken = " + ifTaken + " is repeated by its caller",
                     "Remove either resume or ifTaken.");

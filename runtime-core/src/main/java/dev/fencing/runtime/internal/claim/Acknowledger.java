@@ -5,10 +5,8 @@ import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.InternalAccess;
 import dev.fencing.runtime.OutcomeUnknownException;
-import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
-import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.RetryableFailure;
 import dev.fencing.runtime.internal.store.ClaimRequest;
@@ -16,7 +14,6 @@ import dev.fencing.runtime.internal.store.JobStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,13 +22,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 /** Sends acknowledgements, records them in the {@link ClaimState} and reports refusals to the listener. */
-public record Acknowledger(
-        DataSource dataSource, Dialect dialect, JobSchema jobs, JobStatements statements, FencingListener listener) {
+public final class Acknowledger {
 
     private static final String SERIALIZATION_FAILURE = "40001";
 
     private static final Map<String, String> RECORDING_END =
             Map.of(JobStatements.FAIL, JobStatements.FAIL_NOW, JobStatements.RELEASE, JobStatements.RELEASE_NOW);
+
+    private final DataSource dataSource;
+    private final JobStatements statements;
+    private final FencingListener listener;
+
+    public Acknowledger(JobStore store) {
+        this.dataSource = store.dataSource();
+        this.statements = store.statements();
+        this.listener = store.listener();
+    }
 
     public Acknowledgement send(String statement, FencingToken token, Object... values) throws SQLException {
         AtomicBoolean isSent = new AtomicBoolean();
@@ -80,7 +86,7 @@ public record Acknowledger(
         return statement.equals(JobStatements.COMPLETE) || statement.equals(JobStatements.FAIL);
     }
 
-    public Acknowledgement send(FencingToken token, Jdbc.Work<Acknowledgement> work) throws SQLException {
+    private Acknowledgement send(FencingToken token, Jdbc.Work<Acknowledgement> work) throws SQLException {
         ClaimState.of(token).sending();
         Acknowledgement answer;
         try {
@@ -110,34 +116,6 @@ public record Acknowledger(
             }
             throw RetryableFailure.of(e);
         }
-    }
-
-    public List<Acknowledgement> completeAll(List<FencingToken> tokens) throws SQLException {
-        // Check every token before marking any, so that an exception leaves no claim in the state ENDING.
-        for (FencingToken token : tokens) {
-            ClaimState.of(token).requireNoOtherTransaction(Optional.empty());
-        }
-        for (FencingToken token : tokens) {
-            ClaimState.of(token).sending();
-        }
-        List<Acknowledgement> answers = OwnWork.inShortTransaction(
-                dataSource,
-                dialect,
-                ClaimState.of(tokens.get(0)).lease(),
-                connection -> completeAll(connection, tokens));
-        return answers.stream()
-                .map(answer -> recordAnswer(answer, ClaimState.Step.ENDED))
-                .toList();
-    }
-
-    /** Completes a job. It also succeeds if this claim has already completed it. */
-    public Acknowledgement completeIfHeld(FencingToken token) throws SQLException {
-        return send(token, connection -> {
-            Acknowledgement answer = acknowledge(connection, JobStatements.COMPLETE, token);
-            return answer instanceof Acknowledgement.NotHeld ended && jobs.isDone(ended.status())
-                    ? new Acknowledgement.Accepted(token)
-                    : answer;
-        });
     }
 
     /** Checks that the claim is current, and locks it until the caller's transaction ends. */
@@ -195,17 +173,6 @@ public record Acknowledger(
         ClaimState.of(token).isCompletion(false);
         String sql = ClaimState.of(token).recordsEnd() ? RECORDING_END.getOrDefault(statement, statement) : statement;
         return statements.acknowledge(connection, sql, token, values);
-    }
-
-    private List<Acknowledgement> completeAll(Connection connection, List<FencingToken> tokens) throws SQLException {
-        if (tokens.stream().noneMatch(token -> ClaimState.of(token).isNamedLease())) {
-            return statements.acknowledgeAll(connection, JobStatements.COMPLETE, tokens);
-        }
-        List<Acknowledgement> answers = new ArrayList<>();
-        for (FencingToken token : tokens) {
-            answers.add(acknowledge(connection, JobStatements.COMPLETE, token));
-        }
-        return answers;
     }
 
     private Acknowledgement recordAnswer(Acknowledgement answer, ClaimState.Phase ifAccepted) {

@@ -205,7 +205,7 @@ public final class ClaimState {
      *
      * @param connection the connection on which the job is to be ended; empty if the runtime borrows one itself
      */
-    public void requireNoOtherTransaction(Optional<Connection> connection) throws SQLException {
+    private void requireNoOtherTransaction(Optional<Connection> connection) throws SQLException {
         if (hasStraySession) {
             throw new IllegalStateException(
                     "The job cannot end while one of its sessions may still commit. Its lease is"

@@ -13,7 +13,7 @@ import dev.fencing.runtime.internal.store.ClaimScanCursor;
 import dev.fencing.runtime.internal.store.ClaimedJob;
 import dev.fencing.runtime.internal.store.Claims;
 import dev.fencing.runtime.internal.store.Epochs;
-import dev.fencing.runtime.internal.store.JobFilter;
+import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.takeover.Takeover;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -27,30 +27,25 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /** Makes claims: scans the queue, takes over expired jobs and creates the tokens. */
-public record Claimer(
-        DataSource dataSource,
-        Dialect dialect,
-        Epochs epochs,
-        Takeover takeover,
-        Acknowledger acknowledger,
-        FencingListener listener,
-        Queue queue) {
-
-    /** The jobs among which a claim of the next due ones chooses, and where it starts to look. */
-    public record Queue(JobFilter filter, ClaimScanCursor cursor) {
-
-        public static Queue of(JobFilter filter) {
-            return new Queue(filter, new ClaimScanCursor());
-        }
-    }
+public final class Claimer {
 
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.Arbiter");
 
-    /** Returns a copy that continues in the queue of an earlier claim, if its filter is another one. */
-    public Claimer after(Lease earlier) {
-        return earlier.queue().filter().equals(queue.filter())
-                ? this
-                : new Claimer(dataSource, dialect, epochs, takeover, acknowledger, listener, earlier.queue());
+    private final DataSource dataSource;
+    private final Dialect dialect;
+    private final Epochs epochs;
+    private final JobStatements statements;
+    private final FencingListener listener;
+    private final Takeover takeover;
+    private final ClaimScanCursor cursor = new ClaimScanCursor();
+
+    public Claimer(JobStore store, Takeover takeover) {
+        this.dataSource = store.dataSource();
+        this.dialect = store.dialect();
+        this.epochs = store.epochs();
+        this.statements = store.statements();
+        this.listener = store.listener();
+        this.takeover = takeover;
     }
 
     public Optional<Lease> claimOne(ClaimRequest request, Duration lease) throws SQLException {
@@ -67,8 +62,7 @@ public record Claimer(
     }
 
     /** Takes a name over for an operator, who runs nothing under the claim and may get no connection from the pool. */
-    public Optional<FencingToken> takeOverOn(Connection held, ClaimRequest request, Duration lease)
-            throws SQLException {
+    Optional<FencingToken> takeOverOn(Connection held, ClaimRequest request, Duration lease) throws SQLException {
         Claims claims = Claims.of(dialect);
         Jdbc.Work<Optional<FencingToken>> work = connection -> {
             List<ClaimedJob> rows = claims.claim(connection, epochs.jobs(), request);
@@ -94,7 +88,7 @@ public record Claimer(
 
     public List<Lease> claimDue(int limit, String worker, Duration lease) throws SQLException {
         Optional<Instant> scanStart = sweepAndGetScanStart();
-        ClaimRequest request = ClaimRequest.ofDue(limit, worker, ClaimRequest.micros(lease), scanStart, queue.filter());
+        ClaimRequest request = ClaimRequest.ofDue(limit, worker, ClaimRequest.micros(lease), scanStart);
         List<Lease> claims = claim(request, lease);
         if (scanStart.isEmpty() || claims.size() == limit) {
             return claims;
@@ -103,30 +97,12 @@ public record Claimer(
         return claims.isEmpty() ? claim(rest, lease) : claimMore(claims, rest, lease);
     }
 
-    public Optional<Lease> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
-        epochs.requireOwn(done);
-        ClaimRequest request =
-                ClaimRequest.ofDue(1, worker, ClaimRequest.micros(lease), sweepAndGetScanStart(), queue.filter());
-        ClaimState.of(done).sending();
-        List<Lease> claims = claim(request.completing(done), lease);
-        if (claims.isEmpty()) {
-            // No job was claimed: the completion was refused, an earlier call had already completed the job, or no job
-            // is due after the queue.cursor(). Repeat the completion alone to find out, then scan the whole queue.
-            acknowledger.completeIfHeld(done).orThrow();
-            claims = claim(request.fromBeginning(1), lease);
-        }
-        ClaimState.of(done).set(ClaimState.Step.ENDED);
-        return claims.stream().findFirst();
-    }
-
     /**
      * Unlocks the expired jobs of paused workers if it is time for that, and returns the due time at which the claim
      * starts to scan. The unlocking can take a second, so it comes first, where it does not use up the new leases.
      */
     private Optional<Instant> sweepAndGetScanStart() throws SQLException {
-        return queue.cursor().isSweepDue() && takeover.sweep(queue.filter())
-                ? Optional.empty()
-                : queue.cursor().scanStart();
+        return cursor.isSweepDue() && takeover.sweep() ? Optional.empty() : cursor.scanStart();
     }
 
     /**
@@ -162,7 +138,7 @@ public record Claimer(
             List<ClaimedJob> rows = statement.run(connection);
             if (!rows.isEmpty()) {
                 route.add(Route.of(dataSource, connection, rows.get(0).schema()));
-                home.add(acknowledger.statements().home(connection, route.get(0)));
+                home.add(statements.home(connection, route.get(0)));
             }
             List<ClaimedJob> usable = new ArrayList<>();
             for (ClaimedJob row : rows) {
@@ -176,11 +152,11 @@ public record Claimer(
                 ? OwnWork.inOwnStatement(dataSource, claiming)
                 : OwnWork.inShortTransaction(dataSource, dialect, lease, claiming);
         if (request.job().isEmpty()) {
-            queue.cursor().advance(request, claimed);
+            cursor.advance(request, claimed);
         }
         Deadline deadline = Deadline.of(sentAt, lease);
         List<Lease> claims = claimed.stream()
-                .map(row -> new Lease(epochs.token(row.job(), row.epoch(), request.ticket()), lease, deadline, queue))
+                .map(row -> new Lease(epochs.token(row.job(), row.epoch(), request.ticket()), lease, deadline))
                 .toList();
         for (Lease claim : claims) {
             ClaimState state = ClaimState.of(claim.token());

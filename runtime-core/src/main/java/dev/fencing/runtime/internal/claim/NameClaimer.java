@@ -1,6 +1,8 @@
 package dev.fencing.runtime.internal.claim;
 
+import dev.fencing.runtime.Acknowledgement;
 import dev.fencing.runtime.FencingListener;
+import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
@@ -8,12 +10,17 @@ import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.NetworkTimeout;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.jdbc.Route;
+import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.ClaimRequest;
+import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.NameRows;
+import dev.fencing.runtime.internal.store.OperatorStatements;
 import dev.fencing.runtime.internal.store.Tick;
 import dev.fencing.runtime.internal.store.Ticket;
 import dev.fencing.runtime.internal.store.WorkerColumn;
+import dev.fencing.runtime.internal.takeover.Sessions;
+import dev.fencing.runtime.internal.takeover.Takeover;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -48,7 +55,9 @@ public final class NameClaimer {
      */
     private static final int ATTEMPTS = 8;
 
+    private final JobStore store;
     private final Claimer claimer;
+    private final Takeover takeover;
     private final Tickets tickets;
     private final JobSchema jobs;
     private final NameRows rows;
@@ -58,11 +67,13 @@ public final class NameClaimer {
 
     private volatile NameRows.Widths widths = UNMEASURED;
 
-    public NameClaimer(Claimer claimer, Tickets tickets) {
+    public NameClaimer(JobStore store, Claimer claimer, Takeover takeover, Tickets tickets) {
+        this.store = store;
+        this.takeover = takeover;
         this.claimer = claimer;
         this.tickets = tickets;
-        this.jobs = claimer.epochs().jobs();
-        this.rows = new NameRows(claimer.dialect(), jobs);
+        this.jobs = store.jobs();
+        this.rows = new NameRows(store.dialect(), jobs);
     }
 
     /** Claims the name if it is free or its lease has expired, without waiting for a holder whose lease is valid. */
@@ -130,7 +141,7 @@ public final class NameClaimer {
 
     /** Runs work on a connection of the pool, in auto-commit mode. */
     public <T> T use(Jdbc.Work<T> work) throws SQLException {
-        return OwnWork.inOwnStatement(claimer.dataSource(), work);
+        return OwnWork.inOwnStatement(store.dataSource(), work);
     }
 
     /** Reads the widths of the columns, so that {@link #fit} and {@link #requireValid} need not wait for the pool. */
@@ -138,17 +149,41 @@ public final class NameClaimer {
         widths = rows.widths(connection);
     }
 
+    /** Takes a name over for an operator, on a connection that the caller holds. */
+    public Optional<FencingToken> takeOverOn(Connection held, ClaimRequest request, Duration lease)
+            throws SQLException {
+        return claimer.takeOverOn(held, request, lease);
+    }
+
+    /** Fails an operator's claim, under which nothing has run. */
+    public Acknowledgement failOn(Connection held, FencingToken claim) throws SQLException {
+        return store.statements().acknowledge(held, JobStatements.FAIL_NOW, claim);
+    }
+
+    /** Ends the database sessions of a run, although its lease has not expired. */
+    public void endSessions(Connection held, ClaimMark run) throws SQLException {
+        takeover.sessions().endWhileLeased(held, run);
+    }
+
     public FencingListener listener() {
-        return claimer.listener();
+        return store.listener();
     }
 
     public NameRows rows() {
         return rows;
     }
 
+    public OperatorStatements operatorStatements() {
+        return new OperatorStatements(store.dialect(), jobs);
+    }
+
+    public Sessions sessions() {
+        return Sessions.of(store.dialect());
+    }
+
     /** Returns the database that this thread reaches. */
     public Route route() throws SQLException {
-        return Route.of(claimer.dataSource());
+        return Route.of(store.dataSource());
     }
 
     private Attempt readThenClaim(ClaimRequest wanted, Duration lease) throws SQLException {
@@ -172,7 +207,7 @@ public final class NameClaimer {
         ClaimRequest request = withTicket(wanted.afterReading(), replaced.column(), wanted.ticket());
         Optional<Lease> claim =
                 row.state() == LeaseRow.State.EXPIRED ? takeOver(row, request, lease) : claimFree(request, lease);
-        claim.ifPresent(made -> replaced.report(made.token(), request.isResuming(), claimer.listener()));
+        claim.ifPresent(made -> replaced.report(made.token(), request.isResuming(), store.listener()));
         return new Attempt(claim, Optional.empty());
     }
 
@@ -190,9 +225,8 @@ public final class NameClaimer {
         JobId name = request.job().orElseThrow();
         boolean keepsWorker = request.isResuming() || row.worker().run().isPresent();
         ClaimRequest first = keepsWorker ? withTicket(request, row.worker(), request.ticket()) : request;
-        Optional<Lease> claim = claimer.takeover().makeClaimable(name)
-                ? claimer.claimAtOnce(first.takingOver(), lease)
-                : Optional.empty();
+        Optional<Lease> claim =
+                takeover.makeClaimable(name) ? claimer.claimAtOnce(first.takingOver(), lease) : Optional.empty();
         if (claim.isPresent() && keepsWorker) {
             long epoch = claim.get().token().epoch();
             use(connection -> rows.setWorker(connection, name, epoch, request.worker(), NetworkTimeout.seconds(lease)));
@@ -227,7 +261,7 @@ public final class NameClaimer {
         JobId name = request.job().orElseThrow();
         use(connection -> {
             if (!rows.exists(connection, name)) {
-                claimer.acknowledger().statements().addName(connection, name);
+                store.statements().addName(connection, name);
             }
             return name;
         });

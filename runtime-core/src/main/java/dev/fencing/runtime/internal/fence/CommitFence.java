@@ -1,6 +1,5 @@
 package dev.fencing.runtime.internal.fence;
 
-import dev.fencing.runtime.CheckReturnValue;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedOutException;
 import dev.fencing.runtime.FencingToken;
@@ -69,7 +68,7 @@ public final class CommitFence {
     public <T extends @Nullable Object, X extends Exception> T run(
             Connection transaction, TransactionBody.Work<T, X> work, boolean isWrapped) throws SQLException, X {
         requireUnused(transaction);
-        TransactionBody fenced = new TransactionBody(claim.acknowledger(), token(), transaction);
+        TransactionBody fenced = new TransactionBody(token(), transaction);
         body = fenced;
         try {
             if (!isWrapped) {
@@ -130,7 +129,6 @@ public final class CommitFence {
     }
 
     /** Returns whether the transaction has committed despite a failure, or throws what the caller is to see. */
-    @CheckReturnValue
     public boolean resolve(Throwable failure) throws SQLException {
         if (stage == Stage.COMMITTED) {
             return true;
@@ -169,7 +167,7 @@ public final class CommitFence {
         return false;
     }
 
-    public void requireUnused(Connection transaction) throws SQLException {
+    void requireUnused(Connection transaction) throws SQLException {
         if (body != null) {
             throw new IllegalStateException("A fence serves one transaction. Ask the execution for a new one.");
         }
@@ -345,7 +343,7 @@ public final class CommitFence {
 
     private void throwIfRefused(LostSession.Outcome outcome, Throwable failure) {
         if (outcome.refusal().isPresent()) {
-            claim.acknowledger().listener().refused(outcome.refusal().get());
+            claim.listener().refused(outcome.refusal().get());
             FencedOutException refused =
                     InternalAccess.fencedOut(outcome.refusal().get());
             refused.addSuppressed(failure);

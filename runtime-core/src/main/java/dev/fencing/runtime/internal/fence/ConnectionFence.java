@@ -65,6 +65,15 @@ public final class ConnectionFence implements OwnConnection.Bypassable, JobSessi
     }
 
     /**
+     * Returns whether the connection's open transaction will check a claim when it commits. Ask after the transaction's
+     * first write, because the fence may begin only then.
+     */
+    public static boolean isFenced(Connection connection) throws SQLException {
+        Optional<ConnectionFence> fence = of(connection);
+        return fence.isPresent() && fence.get().innermost().isFenced();
+    }
+
+    /**
      * Returns the fence that is closest to the driver. If wrappers are nested, as with a routing DataSource over
      * wrapped pools, only that one acts, because only it sees every commit.
      */

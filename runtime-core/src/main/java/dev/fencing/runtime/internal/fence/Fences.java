@@ -1,15 +1,13 @@
 package dev.fencing.runtime.internal.fence;
 
 import dev.fencing.runtime.FencingToken;
-import dev.fencing.runtime.internal.claim.Acknowledger;
+import dev.fencing.runtime.internal.claim.JobStore;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.OwnConnection;
 import dev.fencing.runtime.internal.jdbc.RetryableFailure;
 import dev.fencing.runtime.internal.renewal.KeptClaim;
-import dev.fencing.runtime.internal.store.Epochs;
 import dev.fencing.runtime.internal.takeover.Takeover;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,20 +17,29 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and runs the fenced transactions of one job table. */
-public record Fences(Dialect dialect, Epochs epochs, Acknowledger acknowledger, Takeover takeover) {
+public final class Fences {
+    private final JobStore store;
+    private final Takeover takeover;
 
-    /** Returns the fence for one transaction of a claim, which a keeper may be running. */
-    public CommitFence newFence(FencingToken token, Optional<KeptClaim> execution) {
-        epochs.requireOwn(token);
+    public Fences(JobStore store, Takeover takeover) {
+        this.store = store;
+        this.takeover = takeover;
+    }
+
+    /**
+     * Returns the fence for one transaction of a claim that no keeper runs, so that only the database can refuse it.
+     */
+    public CommitFence newFence(FencingToken token) {
+        store.epochs().requireOwn(token);
         return new CommitFence(
-                new HeldClaim(acknowledger, takeover, token, execution),
+                new HeldClaim(store, takeover, token, Optional.empty()),
                 ThreadScope.enclosing(token).stream().map(RunningJob::claim).toList());
     }
 
     /** Returns a job that runs within the jobs of this thread. */
     public RunningJob newJob(KeptClaim kept, Object execution) {
         return new RunningJob(
-                new HeldClaim(acknowledger, takeover, kept.token(), Optional.of(kept)),
+                new HeldClaim(store, takeover, kept.token(), Optional.of(kept)),
                 execution,
                 ThreadScope.enclosing(kept.token()));
     }
@@ -73,27 +80,5 @@ public record Fences(Dialect dialect, Epochs epochs, Acknowledger acknowledger, 
             }
         }
         return result.get(0);
-    }
-
-    /** Runs the work in the caller's transaction, and checks the claim. The session is not marked. */
-    public <T extends @Nullable Object, X extends Exception> T join(
-            Connection connection, FencingToken token, TransactionBody.Work<T, X> work) throws SQLException, X {
-        Jdbc.requireTransaction(connection);
-        TransactionBody transaction = new TransactionBody(acknowledger, token, connection);
-        Runnable close = transaction.open();
-        try {
-            T result = transaction.run(work);
-            transaction.check();
-            for (RunningJob job : ThreadScope.enclosing(token)) {
-                if (job.claim().encloses(new Session(connection, Optional.empty()))) {
-                    job.claim().confirm(connection);
-                }
-            }
-            return result;
-        } catch (SQLException e) {
-            throw RetryableFailure.of(e);
-        } finally {
-            close.run();
-        }
     }
 }

@@ -2,10 +2,12 @@ package dev.fencing.runtime.internal.fence;
 
 import dev.fencing.runtime.Acknowledgement;
 import dev.fencing.runtime.FencedOutException;
+import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.InternalAccess;
 import dev.fencing.runtime.internal.claim.Acknowledger;
 import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.claim.JobStore;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Route;
@@ -18,6 +20,7 @@ import dev.fencing.runtime.internal.takeover.Takeover;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import javax.sql.DataSource;
 
 /** A claim, with what is needed to check it from any session of its database. Thread-safe. */
 final class HeldClaim {
@@ -25,6 +28,7 @@ final class HeldClaim {
     /** A read above READ COMMITTED fails if it meets a renewal. The next renewal is a third of a lease away. */
     private static final int READ_ATTEMPTS = 3;
 
+    private final JobStore store;
     private final Acknowledger acknowledger;
     private final Takeover takeover;
     private final FencingToken token;
@@ -34,17 +38,17 @@ final class HeldClaim {
     private final JobStatements statements;
     private final Optional<LeaseDatabase> database;
 
-    HeldClaim(Acknowledger acknowledger, Takeover takeover, FencingToken token, Optional<KeptClaim> execution) {
-        this.acknowledger = acknowledger;
+    HeldClaim(JobStore store, Takeover takeover, FencingToken token, Optional<KeptClaim> execution) {
+        this.store = store;
+        this.acknowledger = new Acknowledger(store);
         this.takeover = takeover;
         this.token = token;
         this.execution = execution;
         this.state = ClaimState.of(token);
-        this.home =
-                state.home().orElseGet(() -> new TableHome(acknowledger.jobs(), Optional.empty(), Optional.empty()));
-        this.statements = acknowledger.statements().in(home);
+        this.home = state.home().orElseGet(() -> new TableHome(store.jobs(), Optional.empty(), Optional.empty()));
+        this.statements = store.statements().in(home);
         this.database = execution.flatMap(
-                kept -> state.route().map(route -> new LeaseDatabase(acknowledger.dialect(), route, home, kept)));
+                kept -> state.route().map(route -> new LeaseDatabase(store.dialect(), route, home, kept)));
     }
 
     Acknowledger acknowledger() {
@@ -56,11 +60,19 @@ final class HeldClaim {
     }
 
     Dialect dialect() {
-        return acknowledger.dialect();
+        return store.dialect();
+    }
+
+    DataSource dataSource() {
+        return store.dataSource();
+    }
+
+    FencingListener listener() {
+        return store.listener();
     }
 
     Sessions sessions() {
-        return Sessions.of(acknowledger.dialect());
+        return Sessions.of(store.dialect());
     }
 
     FencingToken token() {
@@ -88,8 +100,7 @@ final class HeldClaim {
     }
 
     Acknowledger acknowledger(JobStatements sent) {
-        return new Acknowledger(
-                acknowledger.dataSource(), dialect(), acknowledger.jobs(), sent, acknowledger.listener());
+        return new Acknowledger(store.with(sent));
     }
 
     /** Whether the job has not yet sent its completion, failure or release. */

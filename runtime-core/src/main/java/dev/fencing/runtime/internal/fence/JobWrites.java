@@ -226,7 +226,7 @@ final class JobWrites {
                 on -> UserFunctions.mayWrite(on, session.dialect(), sql.calls(), job.functionsChangedAt());
         KeptClaim kept = job.claim().execution().orElseThrow();
         // A query in the session would replace the diagnostics that this one asks for.
-        return sql.readsDiagnostics() ? kept.onOtherConnection(kept.renewal().lease(), ask) : ask.run(connection);
+        return sql.readsDiagnostics() ? kept.onOtherConnection(kept.lease(), ask) : ask.run(connection);
     }
 
     /** Above READ COMMITTED, marking the transaction would take its snapshot before the lock is granted. */

@@ -37,7 +37,7 @@ record LostSession(
 
     LostSession(HeldClaim claim, Marked marked, Throwable failure) {
         this(
-                claim.acknowledger().dataSource(),
+                claim.dataSource(),
                 claim.dialect(),
                 claim.statements(),
                 claim.takeover(),

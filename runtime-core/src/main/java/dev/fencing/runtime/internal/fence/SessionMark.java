@@ -15,9 +15,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * The unchecked mark of one job on one session. Thread-safe.
  *
- * <p>A successor ends such a session and waits until it is gone. A worker of release 0.3.0 or earlier does not wait,
- * and an operator who resets the epoch does neither. The holder therefore watches its claim too, and ends the session
- * itself if the claim is lost.
+ * <p>A successor ends such a session and waits until it is gone. An operator who resets the epoch does neither. The
+ * holder therefore watches its claim too, and ends the session itself if the claim is lost.
  */
 final class SessionMark implements JobSessions.Mark {
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.FencingDataSource");
@@ -45,7 +44,7 @@ final class SessionMark implements JobSessions.Mark {
 
     void start() {
         job.sessions().add(this);
-        kept.renewal().later(WATCH_INTERVAL, this::watch);
+        kept.later(WATCH_INTERVAL, this::watch);
     }
 
     RunningJob job() {
@@ -134,6 +133,6 @@ final class SessionMark implements JobSessions.Mark {
         } catch (SQLException e) {
             LOGGER.log(Level.DEBUG, "The claim of a marked session could not be read.", e);
         }
-        kept.renewal().later(WATCH_INTERVAL, this::watch);
+        kept.later(WATCH_INTERVAL, this::watch);
     }
 }

@@ -2,7 +2,6 @@ package dev.fencing.runtime.internal.fence;
 
 import dev.fencing.runtime.Acknowledgement;
 import dev.fencing.runtime.FencingToken;
-import dev.fencing.runtime.internal.claim.Acknowledger;
 import dev.fencing.runtime.internal.claim.ClaimState;
 import dev.fencing.runtime.internal.jdbc.RestrictedConnection;
 import dev.fencing.runtime.internal.store.JobStatements;
@@ -11,7 +10,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The application's part of a fenced transaction, and the claim check that follows it. Not thread-safe. */
+/** The application's part of a fenced transaction. Not thread-safe. */
 public final class TransactionBody {
 
     /** The application's work. */
@@ -19,17 +18,13 @@ public final class TransactionBody {
         T run(TransactionBody transaction) throws SQLException, X;
     }
 
-    private final Acknowledger acknowledger;
     private final FencingToken token;
-    private final Connection own;
     private final RestrictedConnection connection;
     private final ClaimState.Phase before;
     private boolean completesJob;
 
-    public TransactionBody(Acknowledger acknowledger, FencingToken token, Connection own) {
-        this.acknowledger = acknowledger;
+    public TransactionBody(FencingToken token, Connection own) {
         this.token = token;
-        this.own = own;
         this.connection = new RestrictedConnection(own);
         this.before = ClaimState.of(token).phase();
     }
@@ -81,15 +76,5 @@ public final class TransactionBody {
                         && statements.confirm(transaction, token) instanceof Acknowledgement.NotHeld
                 ? Optional.of(ended)
                 : Optional.empty();
-    }
-
-    /** In a transaction that has no {@link CommitFence}, locks the job's row and throws unless the claim is current. */
-    void check() throws SQLException {
-        if (ending(own, acknowledger.statements()).isPresent()) {
-            return;
-        }
-        Acknowledgement answer =
-                completesJob ? acknowledger.send(own, JobStatements.COMPLETE, token) : acknowledger.confirm(own, token);
-        answer.orThrow();
     }
 }

@@ -263,9 +263,4 @@ public sealed interface Dialect permits PostgreSql, MariaDb, H2 {
     default Jdbc.Cleanup limitIdleTime(Connection connection, int seconds) throws SQLException {
         return () -> {};
     }
-
-    /** As {@link #bindable}, for a value that is compared with a column of unknown type, such as an enum. */
-    default Object comparable(Object value) {
-        return bindable(value);
-    }
 }

@@ -5,7 +5,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,11 +17,7 @@ public final class Jdbc {
 
     public static void bind(PreparedStatement statement, Object... parameters) throws SQLException {
         for (int i = 0; i < parameters.length; i++) {
-            if (parameters[i] instanceof Untyped untyped) {
-                statement.setObject(i + 1, untyped.text(), Types.OTHER);
-            } else {
-                statement.setObject(i + 1, parameters[i]);
-            }
+            statement.setObject(i + 1, parameters[i]);
         }
     }
 
@@ -141,9 +136,6 @@ public final class Jdbc {
     public interface Work<T> {
         T run(Connection connection) throws SQLException;
     }
-
-    /** A parameter whose type PostgreSQL infers, so that it matches an enum column as well as text. */
-    public record Untyped(String text) {}
 
     /** A cleanup step for try-with-resources, which keeps its failure from hiding an earlier exception. */
     public interface Cleanup extends AutoCloseable {

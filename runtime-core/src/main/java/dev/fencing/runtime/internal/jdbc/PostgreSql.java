@@ -287,11 +287,6 @@ public final class PostgreSql implements Dialect {
     }
 
     @Override
-    public Object comparable(Object value) {
-        return value instanceof String text ? new Jdbc.Untyped(text) : bindable(value);
-    }
-
-    @Override
     public Jdbc.Cleanup limitIdleTime(Connection connection, int seconds) throws SQLException {
         if (!connection.getAutoCommit()) {
             Jdbc.execute(connection, "SET LOCAL idle_in_transaction_session_timeout = '" + seconds + "s'");

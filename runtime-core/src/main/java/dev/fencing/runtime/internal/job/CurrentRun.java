@@ -19,14 +19,12 @@ public final class CurrentRun {
     private static final ThreadLocal<@Nullable CurrentRun> OF_THREAD = new ThreadLocal<>();
 
     private final Run run;
-    private final boolean isAssumed;
     private final boolean stopsAtInterrupt;
     private final BooleanSupplier isShuttingDown;
     private volatile boolean isStopped;
 
-    private CurrentRun(Run run, boolean isAssumed, boolean stopsAtInterrupt, BooleanSupplier isShuttingDown) {
+    private CurrentRun(Run run, boolean stopsAtInterrupt, BooleanSupplier isShuttingDown) {
         this.run = run;
-        this.isAssumed = isAssumed;
         this.stopsAtInterrupt = stopsAtInterrupt;
         this.isShuttingDown = isShuttingDown;
     }
@@ -34,21 +32,11 @@ public final class CurrentRun {
     /** Outside a job, as in a unit test, the code is the first attempt at a run that begins now. */
     public static CurrentRun get() {
         return Optional.ofNullable(OF_THREAD.get())
-                .orElseGet(() -> new CurrentRun(new Run(Instant.now(), 1), false, false, () -> false));
-    }
-
-    /** For tests: what the jobs that this thread calls are told about their run. */
-    public static CurrentRun assumed(Run run) {
-        return new CurrentRun(run, true, false, () -> false);
+                .orElseGet(() -> new CurrentRun(new Run(Instant.now(), 1), false, () -> false));
     }
 
     static CurrentRun of(Run run, JobSpec job, BooleanSupplier isShuttingDown) {
-        CurrentRun outer = OF_THREAD.get();
-        return new CurrentRun(
-                outer != null && outer.isAssumed ? outer.run : run,
-                false,
-                job.ifHeld().mode() == JobSpec.Mode.RESUME_LOST,
-                isShuttingDown);
+        return new CurrentRun(run, job.ifHeld().mode() == JobSpec.Mode.RESUME_LOST, isShuttingDown);
     }
 
     public Run run() {

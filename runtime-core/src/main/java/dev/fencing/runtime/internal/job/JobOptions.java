@@ -20,7 +20,6 @@ public record JobOptions(
     public enum IfTaken {
         SKIP,
         THROW,
-        THROW_UNLESS_DONE,
         WAIT,
         STAND_BY
     }
@@ -28,7 +27,6 @@ public record JobOptions(
     /** What a takeover needs beyond the lease, with room for a busy machine. */
     private static final Duration WAIT_MARGIN = Duration.ofSeconds(5);
 
-    private static final Duration LONGEST_LEASE_TO_OUTLAST = Duration.ofMinutes(1);
     private static final Duration DEFAULT_STANDBY = Duration.ofDays(1);
 
     /** @throws IllegalArgumentException if a setting is invalid; the message says what to change */
@@ -36,9 +34,6 @@ public record JobOptions(
         ifTaken = resumesAfterCrash && ifTaken == IfTaken.SKIP ? IfTaken.STAND_BY : ifTaken;
         require(lease.isEmpty() || lease.get().toMillis() >= 1, "lease must be at least 1ms.");
         require(maxRunTime.filter(Duration::isZero).isEmpty(), "maxRunTime must be positive.");
-        require(
-                ifTaken != IfTaken.THROW_UNLESS_DONE || minInterval.isPresent(),
-                "THROW_UNLESS_DONE needs a minInterval, for which a run counts as done.");
         require(
                 !resumesAfterCrash || ifTaken == IfTaken.STAND_BY,
                 "A job with ifTaken = " + ifTaken + " is repeated by its caller. Remove either resume or ifTaken.");
@@ -57,7 +52,7 @@ public record JobOptions(
         spec = maxRunTime.map(spec::withMaxRunTime).orElse(spec);
         return switch (ifTaken) {
             case SKIP, THROW -> spec;
-            case THROW_UNLESS_DONE, WAIT ->
+            case WAIT ->
                 spec.with(new IfHeld(
                         Mode.WAIT, maxWait.orElse(spec.lease().multipliedBy(2).plus(WAIT_MARGIN))));
             case STAND_BY ->
@@ -85,23 +80,13 @@ public record JobOptions(
         return standsBy() && !resumesAfterCrash && maxAttempts > 1;
     }
 
-    /**
-     * Whether a call of {@code THROW_UNLESS_DONE} does not wait. It waits only to outlast a holder that has died, which
-     * a run in this instance has not, and which would take too long with a long lease.
-     */
-    public boolean throwsAtOnce(JobSpec spec, BooleanSupplier isRunningHere) {
-        return ifTaken == IfTaken.THROW_UNLESS_DONE
-                && maxWait.isEmpty()
-                && (spec.lease().compareTo(LONGEST_LEASE_TO_OUTLAST) > 0 || isRunningHere.getAsBoolean());
-    }
-
     /** Whether a call that did not run returns normally. Otherwise it throws. */
     public boolean skips(Origin origin, BooleanSupplier isDone) {
         return switch (ifTaken) {
             case SKIP -> true;
             case STAND_BY -> !(origin instanceof Origin.BeforeExit) || isDone.getAsBoolean();
             case THROW -> false;
-            case THROW_UNLESS_DONE, WAIT -> minInterval.isPresent() && isDone.getAsBoolean();
+            case WAIT -> minInterval.isPresent() && isDone.getAsBoolean();
         };
     }
 

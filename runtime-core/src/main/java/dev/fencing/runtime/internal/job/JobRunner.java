@@ -7,6 +7,7 @@ import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.JobRun;
 import dev.fencing.runtime.internal.claim.Acknowledger;
 import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.claim.JobStore;
 import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.claim.SkipLog;
@@ -17,7 +18,6 @@ import dev.fencing.runtime.internal.renewal.Renewals;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.store.LeaseRow;
-import dev.fencing.runtime.internal.store.OperatorStatements;
 import dev.fencing.runtime.internal.store.Tick;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -49,15 +49,19 @@ public final class JobRunner<E> {
 
     private final NameClaimer names;
     private final Acknowledger acknowledger;
+    private final FencingListener listener;
+    private final Renewals renewals;
     private final Keeper<E> keeper;
     private final Waits waits;
     private final Standbys standbys;
     private final SkipLog skips;
     private volatile DeclaredJobs declared = DeclaredJobs.NONE;
 
-    public JobRunner(NameClaimer names, Acknowledger acknowledger, Renewals renewals, Keeper<E> keeper) {
+    public JobRunner(JobStore store, NameClaimer names, Renewals renewals, Keeper<E> keeper) {
         this.names = names;
-        this.acknowledger = acknowledger;
+        this.acknowledger = new Acknowledger(store);
+        this.listener = store.listener();
+        this.renewals = renewals;
         this.keeper = keeper;
         this.waits = new Waits(names);
         this.standbys = new Standbys(names, waits, renewals);
@@ -81,14 +85,14 @@ public final class JobRunner<E> {
         } catch (SQLException | RuntimeException e) {
             // Callers may depend on the class of the pool's or driver's exception, so it is not wrapped.
             e.addSuppressed(new FailedClaim(id));
-            listener().ran(new JobRun(listed, JobRun.Outcome.FAILED, Duration.ZERO));
+            listener.ran(new JobRun(listed, JobRun.Outcome.FAILED, Duration.ZERO));
             throw e;
         }
         if (claimed.isPresent()) {
             run(job, listed, claimed.get(), body);
         } else if (!(origin instanceof Origin.Resumed)) {
             // A repeated call was counted when it was first made, if it was made here at all.
-            listener().ran(new JobRun(listed, JobRun.Outcome.SKIPPED, Duration.ZERO));
+            listener.ran(new JobRun(listed, JobRun.Outcome.SKIPPED, Duration.ZERO));
             skips.skipped(listed, id, job.owner());
         }
         return claimed.isPresent();
@@ -107,6 +111,21 @@ public final class JobRunner<E> {
 
     public DeclaredJobs declared() {
         return declared;
+    }
+
+    /** Tells the listeners that a job exists, so that its meters appear before its first run. */
+    public void announce(String job) {
+        listener.declared(job);
+    }
+
+    /** Whether the last run under this name has succeeded, and no other has begun. */
+    public boolean isDone(JobId name) throws SQLException {
+        return names.read(name).isDone();
+    }
+
+    /** Whether this instance's keeper is running a task under this name. */
+    public boolean isRunningHere(JobId name) {
+        return renewals.isRunning(name);
     }
 
     /** Has a declared job called for an operator, and waits a moment for its claim. */
@@ -141,7 +160,7 @@ public final class JobRunner<E> {
                 .map(run -> " It continues the unfinished run of " + run.firstStart()
                         + ". A firing during that run is lost, so send run again if one falls due.")
                 .orElse("");
-        names.use(connection -> new OperatorStatements(names.rows()).request(connection, name));
+        names.use(connection -> names.operatorStatements().request(connection, name));
         chosen.get(0).timer().callAgain(call);
         Deadline end = Deadline.after(START_WAIT);
         int round = 0;
@@ -215,7 +234,7 @@ public final class JobRunner<E> {
     private void run(JobSpec job, String listed, Run.Claimed claimed, Body<E> body) throws Exception {
         FencingToken token = claimed.claim().token();
         CurrentRun current = CurrentRun.of(claimed.run(), job, standbys::isStopped);
-        listener().started(listed);
+        listener.started(listed);
         long start = System.nanoTime();
         JobRun.Outcome outcome = JobRun.Outcome.FAILED;
         CurrentRun.Scope scope = current.enter();
@@ -240,7 +259,7 @@ public final class JobRunner<E> {
             end(token, job.standsBy() ? ending : JobStatements.RELEASE, failure);
             throw failure;
         } finally {
-            listener().ran(new JobRun(listed, outcome, since(start)));
+            listener.ran(new JobRun(listed, outcome, since(start)));
         }
     }
 
@@ -274,10 +293,6 @@ public final class JobRunner<E> {
                 Thread.currentThread().interrupt();
             }
         }
-    }
-
-    private FencingListener listener() {
-        return acknowledger.listener();
     }
 
     private static Duration since(long nanos) {

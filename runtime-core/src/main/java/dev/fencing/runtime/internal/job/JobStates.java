@@ -1,9 +1,8 @@
 package dev.fencing.runtime.internal.job;
 
 import dev.fencing.runtime.JobId;
-import dev.fencing.runtime.JobStatus;
-import dev.fencing.runtime.JobStatus.State;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.job.JobStatus.State;
 import dev.fencing.runtime.internal.renewal.RenewalConnections;
 import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.LeaseRow;
@@ -22,16 +21,31 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Says in plain words what the rows of a lease table mean.
- *
- * @param connections those for renewals, because requests that wait for a runaway job's locks may fill the pool
- */
-public record JobStates(NameRows rows, RenewalConnections connections) {
+/** Says in plain words what the rows of a lease table mean. */
+public final class JobStates {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    public <T> T use(Jdbc.Work<T> work) throws SQLException {
+    private final NameRows rows;
+    private final Sessions sessions;
+    private final RenewalConnections connections;
+
+    /** @param connections those for renewals, because requests that wait for a runaway job's locks may fill the pool */
+    public JobStates(NameRows rows, Sessions sessions, RenewalConnections connections) {
+        this.rows = rows;
+        this.sessions = sessions;
+        this.connections = connections;
+    }
+
+    public List<String> names(String after, int limit) throws SQLException {
+        return use(connection -> rows.names(connection, after, limit));
+    }
+
+    public List<String> openNames(int limit) throws SQLException {
+        return use(connection -> rows.openNames(connection, limit));
+    }
+
+    <T> T use(Jdbc.Work<T> work) throws SQLException {
         return connections.use(TIMEOUT, (int) TIMEOUT.toSeconds(), work);
     }
 
@@ -48,21 +62,19 @@ public record JobStates(NameRows rows, RenewalConnections connections) {
 
     /** Returns the sessions of earlier runs that are still open. It looks twice, since a healthy run's come and go. */
     Set<Long> staleSessions(Connection connection, JobId name, LeaseRow row) throws SQLException {
-        Sessions sessions = Sessions.of(rows.dialect());
         boolean isHeld = row.state() == LeaseRow.State.HELD;
         if (!sessions.canEnd() || !(isHeld || row.state() == LeaseRow.State.EXPIRED || row.isLeftToOperator())) {
             return Set.of();
         }
-        ClaimMark claim = new ClaimMark(rows.jobs(), name, row.epoch());
-        Set<Long> stale = look(connection, sessions, claim, isHeld);
+        ClaimMark claim = rows.mark(name, row.epoch());
+        Set<Long> stale = look(connection, claim, isHeld);
         if (!stale.isEmpty()) {
-            stale.retainAll(look(connection, sessions, claim, isHeld));
+            stale.retainAll(look(connection, claim, isHeld));
         }
         return stale;
     }
 
-    private static Set<Long> look(Connection connection, Sessions sessions, ClaimMark claim, boolean isHeld)
-            throws SQLException {
+    private Set<Long> look(Connection connection, ClaimMark claim, boolean isHeld) throws SQLException {
         Set<Long> stale = new TreeSet<>(sessions.uncheckedSessions(connection, claim));
         if (isHeld) {
             stale.removeAll(sessions.markedSessions(connection, claim));

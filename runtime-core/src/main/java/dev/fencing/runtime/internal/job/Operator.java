@@ -2,12 +2,10 @@ package dev.fencing.runtime.internal.job;
 
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.JobId;
-import dev.fencing.runtime.internal.claim.Claimer;
 import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.ClaimRequest;
-import dev.fencing.runtime.internal.store.JobStatements;
 import dev.fencing.runtime.internal.store.LeaseRow;
 import dev.fencing.runtime.internal.store.OperatorStatements;
 import dev.fencing.runtime.internal.store.WorkerColumn;
@@ -20,11 +18,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Stops and pauses jobs. A stop is a takeover that starts nothing, and a pause is a due time in the future. Workers of
- * every release obey both.
- */
-public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
+/** Stops and pauses jobs. A stop is a takeover that starts nothing, and a pause is a due time in the future. */
+public final class Operator {
 
     public record Answer(boolean isDone, String message) {
 
@@ -47,6 +42,14 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
     private static final JobSpec TAKEOVER = JobSpec.DEFAULTS
             .by("", Duration.ofSeconds(10))
             .with(new JobSpec.IfHeld(JobSpec.Mode.RESUME_LOST, STOP_TIMEOUT));
+
+    private final NameClaimer names;
+    private final JobStates states;
+
+    public Operator(NameClaimer names, JobStates states) {
+        this.names = names;
+        this.states = states;
+    }
 
     public Answer stop(JobId name) throws SQLException {
         if (isTemplate(name, measureAndRead(name))) {
@@ -129,9 +132,7 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
             Optional<FencingToken> claim = takeOver(name, row);
             if (claim.isPresent()) {
                 if (pause.isEmpty() || !write(name, read(name), pause.get())) {
-                    states.use(connection -> claimer.acknowledger()
-                            .statements()
-                            .acknowledge(connection, JobStatements.FAIL_NOW, claim.get()));
+                    states.use(connection -> names.failOn(connection, claim.get()));
                 }
                 return unlessBlocked(name, afterTakeover(name, row, pause.isPresent()));
             }
@@ -164,17 +165,17 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
      */
     private Optional<FencingToken> takeOver(JobId name, LeaseRow row) throws SQLException {
         String worker = names.fit(row.worker().marked(Mark.STOPPED).withTicket(Optional.empty()));
-        ClaimMark run = new ClaimMark(names.rows().jobs(), name, row.epoch());
+        ClaimMark run = names.rows().mark(name, row.epoch());
         boolean isExpired = states.use(connection -> {
             boolean isMarked = statements().expire(connection, name, row, worker);
-            claimer.takeover().sessions().endWhileLeased(connection, run);
+            names.endSessions(connection, run);
             return isMarked || statements().expire(connection, name, row, worker);
         });
         ClaimRequest request = TAKEOVER.request(name, worker, OptionalLong.of(row.epoch()))
                 .forOperator(row)
                 .takingOver();
         return isExpired
-                ? states.use(connection -> claimer.takeOverOn(connection, request, TAKEOVER.lease()))
+                ? states.use(connection -> names.takeOverOn(connection, request, TAKEOVER.lease()))
                 : Optional.empty();
     }
 
@@ -230,7 +231,7 @@ public record Operator(Claimer claimer, NameClaimer names, JobStates states) {
     }
 
     private OperatorStatements statements() {
-        return new OperatorStatements(names.rows());
+        return names.operatorStatements();
     }
 
     private static Answer confirm(JobId name, String text) {

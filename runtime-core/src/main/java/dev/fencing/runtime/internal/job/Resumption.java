@@ -43,19 +43,14 @@ public final class Resumption {
     /** It is known once this call has claimed the name. */
     private volatile Optional<Start> start = Optional.empty();
 
-    Resumption(JobId name, Optional<Standby> standby) {
-        this(name, standby, OptionalLong.empty());
+    Resumption(JobId name, Standby standby) {
+        this(name, Optional.of(standby), OptionalLong.empty());
     }
 
     private Resumption(JobId name, Optional<Standby> standby, OptionalLong requestedAt) {
         this.name = name;
         this.standby = standby;
         this.requestedAt = requestedAt;
-    }
-
-    /** Returns a call that is made at once. */
-    public static Resumption byOperator(JobId name) {
-        return new Resumption(name, Optional.empty());
     }
 
     /** Returns a call that may wait for a scheduler. */
@@ -121,10 +116,9 @@ public final class Resumption {
     /** The run continues an unfinished one of the job, and leaves the end of a minimum interval where it was. */
     private Optional<Run.Claimed> acquireForOperator(NameClaimer names, JobSpec job, JobId wanted, LeaseRow row)
             throws SQLException {
-        OperatorStatements statements = new OperatorStatements(names.rows());
-        boolean isWanted = requestedAt.isEmpty()
-                || (row.epoch() == requestedAt.getAsLong()
-                        && names.use(connection -> statements.takeRequest(connection, name)));
+        OperatorStatements statements = names.operatorStatements();
+        boolean isWanted = row.epoch() == requestedAt.orElseThrow()
+                && names.use(connection -> statements.takeRequest(connection, name));
         Run next = row.isUnfinished() && row.worker().isBegunBy(job.owner())
                 ? Run.following(row, job, Instant.now())
                 : new Run(Instant.now(), 1);

@@ -110,7 +110,7 @@ final class WatchedName {
         if (last != null && (!last.hasEnded() || !mayFollow(last, job.spec().lease()))) {
             return;
         }
-        Resumption next = new Resumption(name, Optional.of(job));
+        Resumption next = new Resumption(name, job);
         resumption = next;
         resumedAt = Deadline.after(Duration.ZERO);
         try {

@@ -14,7 +14,43 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A claim that a keeper is running. It is cancelled when it is lost. */
-public record KeptClaim(FencingToken token, Renewal renewal, Cancellation cancellation) {
+public final class KeptClaim {
+    private final FencingToken token;
+    private final Renewal renewal;
+    private final Cancellation cancellation;
+
+    KeptClaim(FencingToken token, Renewal renewal, Cancellation cancellation) {
+        this.token = token;
+        this.renewal = renewal;
+        this.cancellation = cancellation;
+    }
+
+    public FencingToken token() {
+        return token;
+    }
+
+    public Duration lease() {
+        return renewal.lease();
+    }
+
+    public Cancellation cancellation() {
+        return cancellation;
+    }
+
+    /** Runs a task after a delay, on one of the keeper's threads. */
+    public void later(Duration delay, Runnable task) {
+        renewal.later(delay, task);
+    }
+
+    /** Whether the claim is lost. If its lease has expired by the local clock, this first attempts a renewal. */
+    public boolean isCancelled() {
+        renewal.verifyIfLapsed();
+        return cancellation.reason().isPresent();
+    }
+
+    Renewal renewal() {
+        return renewal;
+    }
 
     /** Throws if the claim is lost. If its lease has expired by the local clock, this first attempts a renewal. */
     public void throwIfCancelled() {

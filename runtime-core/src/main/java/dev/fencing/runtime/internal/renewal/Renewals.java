@@ -1,9 +1,9 @@
 package dev.fencing.runtime.internal.renewal;
 
 import dev.fencing.runtime.JobId;
-import dev.fencing.runtime.internal.claim.Acknowledger;
 import dev.fencing.runtime.internal.claim.Cancellation;
 import dev.fencing.runtime.internal.claim.ClaimState;
+import dev.fencing.runtime.internal.claim.JobStore;
 import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.claim.Tickets;
 import dev.fencing.runtime.internal.jdbc.Dialect;
@@ -49,7 +49,7 @@ public final class Renewals {
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, daemons("fencing-watch"));
     private final Map<RenewalConnections, Shared> databases = new ConcurrentHashMap<>();
     private final Dialect dialect;
-    private final Acknowledger acknowledger;
+    private final JobStore store;
     private final Takeover takeover;
     private final Tickets tickets;
     private final RenewalConnections defaultConnections;
@@ -58,23 +58,19 @@ public final class Renewals {
     private final List<ScheduledFuture<?>> housekeeping;
     private volatile boolean isLeaseTable;
 
-    /** @param pool a pool for renewals; without it, a connection of the acknowledger's pool is reserved */
+    /** @param pool a pool for renewals; without it, a connection of the store's pool is reserved */
     public Renewals(
-            Acknowledger acknowledger,
-            Takeover takeover,
-            Tickets tickets,
-            Optional<DataSource> pool,
-            BooleanSupplier isClosed) {
-        this.dialect = acknowledger.dialect();
-        this.acknowledger = acknowledger;
+            JobStore store, Takeover takeover, Tickets tickets, Optional<DataSource> pool, BooleanSupplier isClosed) {
+        this.dialect = store.dialect();
+        this.store = store;
         this.takeover = takeover;
         this.tickets = tickets;
         this.isClosed = isClosed;
-        this.defaultConnections = pool.<RenewalConnections>map(given -> given.equals(acknowledger.dataSource())
+        this.defaultConnections = pool.<RenewalConnections>map(given -> given.equals(store.dataSource())
                         ? new RenewalConnections.Dedicated(given)
-                        : new SeparatePool(given, acknowledger, workers, isClosed))
-                .orElseGet(() -> new ReservedConnection(acknowledger.dataSource(), workers));
-        this.routes = new Routes(acknowledger.dataSource(), workers, defaultConnections);
+                        : new SeparatePool(given, store, workers, isClosed))
+                .orElseGet(() -> new ReservedConnection(store.dataSource(), workers));
+        this.routes = new Routes(store.dataSource(), workers, defaultConnections);
         if (pool.isEmpty()) {
             workers.execute(this::warnOfPooler);
         }
@@ -120,19 +116,19 @@ public final class Renewals {
 
     /** Starts to renew a claim whose handler runs on this thread. Prepare its connections next. */
     public Running begin(Lease claim) {
-        Cancellation cancellation = new Cancellation(acknowledger.listener(), Thread.currentThread());
+        Cancellation cancellation = new Cancellation(store.listener(), Thread.currentThread());
         RenewalConnections connections = routes.of(claim);
         Shared shared = databases.computeIfAbsent(connections, this::newShared);
         Renewal renewal = new Renewal(
-                acknowledger.jobs(),
-                acknowledger.statements(),
+                store.jobs(),
+                store.statements(),
                 new SideRenewals(dialect),
-                acknowledger.listener(),
+                store.listener(),
                 claim,
                 cancellation,
                 connections,
                 workers);
-        LeaseWatch watch = new LeaseWatch(renewal, shared.signals(), acknowledger.listener(), timer, workers, isClosed);
+        LeaseWatch watch = new LeaseWatch(renewal, shared.signals(), store.listener(), timer, workers, isClosed);
         watch.begin();
         shared.running().add(renewal);
         return new Running(new KeptClaim(claim.token(), renewal, cancellation), watch, connections);
@@ -168,7 +164,7 @@ public final class Renewals {
     /** A pooler lends a server connection for each transaction, so reserving a connection to it reserves nothing. */
     private void warnOfPooler() {
         try {
-            if (OwnWork.inOwnStatement(acknowledger.dataSource(), dialect::isBehindPooler)) {
+            if (OwnWork.inOwnStatement(store.dataSource(), dialect::isBehindPooler)) {
                 LOGGER.log(
                         Level.WARNING,
                         "Leases are renewed through a pooler such as PgBouncer. If requests use up its server"

@@ -1,6 +1,6 @@
 package dev.fencing.runtime.internal.renewal;
 
-import dev.fencing.runtime.internal.claim.Acknowledger;
+import dev.fencing.runtime.internal.claim.JobStore;
 import dev.fencing.runtime.internal.events.LogLimit;
 import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Dialect;
@@ -62,7 +62,7 @@ public final class SeparatePool implements RenewalConnections {
     private volatile Deadline nextComparison = Deadline.after(COMPARE_INTERVAL);
     private volatile boolean isUsable;
 
-    SeparatePool(DataSource pool, Acknowledger claims, ExecutorService workers, BooleanSupplier isClosed) {
+    SeparatePool(DataSource pool, JobStore claims, ExecutorService workers, BooleanSupplier isClosed) {
         this.separate = new ReservedConnection(pool, workers);
         this.main = new ReservedConnection(claims.dataSource(), workers);
         this.dialect = claims.dialect();

@@ -89,16 +89,6 @@ public final class UpdateCountInterpreter {
         return count > 0 ? counted(count) : interpretZero();
     }
 
-    /** Checks the epochs of the rows without writing. */
-    public WriteOutcome checkAssertion() throws SQLException {
-        TargetRows target = statement.rows().get(0);
-        StoredEpochs stored = read(target);
-        if (stored.refusing() > 0) {
-            return fencedOut(target, stored);
-        }
-        return stored.rows() > 0 ? applied(stored.rows()) : missing(target);
-    }
-
     private WriteOutcome counted(long count) throws SQLException {
         boolean anyCount = statement.kind() == Write.Kind.INSERT;
         return anyCount || count == expected ? applied(count) : partial(count);

@@ -21,15 +21,13 @@ public record Write(Kind kind, NamedSql sql, List<TargetRows> rows, Set<String> 
         /** One row is expected. If the database counts unchanged rows, the row is read to confirm the write. */
         UPSERT,
         /** Any count is accepted, including 0, provided that the claim is current. */
-        INSERT,
-        /** Nothing is written; only the epochs of the rows are checked. */
-        ASSERTION
+        INSERT
     }
 
     public static Write of(Kind kind, String sql, List<TargetRows> rows) {
         NamedSql parsed = NamedSql.parse(sql);
         rows.forEach(TargetRows::requireCondition);
-        if (kind != Kind.ASSERTION && !parsed.uses(NamedSql.EPOCH)) {
+        if (!parsed.uses(NamedSql.EPOCH)) {
             throw new IllegalArgumentException("The statement does not use :epoch. Add the epoch predicate: " + sql);
         }
         Set<String> names = new LinkedHashSet<>(parsed.names());
@@ -43,12 +41,9 @@ public record Write(Kind kind, NamedSql sql, List<TargetRows> rows, Set<String> 
         return new Write(kind, parsed, rows, Set.copyOf(names));
     }
 
-    /**
-     * Whether auto-commit mode is refused. A bulk write must be rolled back if it changes only some of its rows, and an
-     * assertion must keep its locks.
-     */
+    /** Whether auto-commit mode is refused. A bulk write must be rolled back if it changes only some of its rows. */
     public boolean needsTransaction() {
-        return kind == Kind.BULK || kind == Kind.ASSERTION;
+        return kind == Kind.BULK;
     }
 
     public void requireOrderOf(FencingToken token) {

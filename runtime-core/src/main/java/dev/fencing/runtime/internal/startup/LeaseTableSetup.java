@@ -76,7 +76,7 @@ public record LeaseTableSetup(DataSource dataSource) {
             } catch (SQLException e) {
                 // The other checks report a missing table or column, and a read-only server may become the primary.
                 if (Failures.isDenied(e)) {
-                    findings.add(new StartupFinding.MissingPrivilege(table, privilege, String.valueOf(e.getMessage())));
+                    findings.add(new StartupProblem.MissingPrivilege(table, privilege, String.valueOf(e.getMessage())));
                 }
             }
         });
@@ -179,7 +179,7 @@ public record LeaseTableSetup(DataSource dataSource) {
     private static boolean mayUpdate(Connection connection, String table) {
         // The name may come from the catalogue, so validate it before it is used in SQL.
         return checkWrites(connection, Identifier.table(table)).stream()
-                .noneMatch(finding -> finding instanceof StartupFinding.MissingPrivilege missing
+                .noneMatch(finding -> finding instanceof StartupProblem.MissingPrivilege missing
                         && missing.privilege().equals("UPDATE"));
     }
 

@@ -24,13 +24,13 @@ public final class ServerCheck {
         List<StartupFinding> findings = new ArrayList<>();
         // MariaDB's driver reports all options in the URL, also those that were passed as properties.
         if (REPLAY.matcher(String.valueOf(connection.getMetaData().getURL())).find()) {
-            findings.add(new StartupFinding.TransactionReplay());
+            findings.add(new StartupProblem.TransactionReplay());
         }
         Optional<String> imitation = firstValue(connection, dialect.imitation());
-        imitation.map(StartupFinding.UntestedEngine::new).ifPresent(findings::add);
+        imitation.map(StartupProblem.UntestedEngine::new).ifPresent(findings::add);
         if (imitation.isEmpty()) {
             if (values(connection, dialect.unsynchronisedReads()).size() == 2) {
-                findings.add(new StartupFinding.UnsynchronisedReads());
+                findings.add(new StartupProblem.UnsynchronisedReads());
             }
             firstValue(connection, dialect.roleThatCannotEndSessions())
                     .ifPresent(

@@ -68,7 +68,7 @@ public final class StorageEngines {
                     while (rows.next()) {
                         String table = rows.getString(1);
                         if (schema.getValue().contains(table) || rows.getBoolean(3)) {
-                            findings.add(new StartupFinding.NonTransactionalTable(
+                            findings.add(new StartupProblem.NonTransactionalTable(
                                     isCurrent ? table : schema.getKey() + "." + table, rows.getString(2)));
                         } else if (isCurrent) {
                             others.add(table + " (" + rows.getString(2) + ")");

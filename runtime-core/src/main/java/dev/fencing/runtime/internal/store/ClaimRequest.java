@@ -1,6 +1,5 @@
 package dev.fencing.runtime.internal.store;
 
-import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.JobId;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +16,6 @@ import java.util.OptionalLong;
  * @param leaseMicros the duration of the lease, in microseconds
  * @param scanStart if present, the query looks only at pending jobs with this due time or a later one; see
  *     {@link ClaimScanCursor}
- * @param done if present, the token of a job to complete first; if the completion is refused, nothing is claimed
  * @param mayTakeOver if false, a dialect may ignore a job whose lease has expired, to save round trips
  * @param name the terms of a named lease; empty for a job
  */
@@ -27,8 +25,6 @@ public record ClaimRequest(
         String worker,
         long leaseMicros,
         Optional<Instant> scanStart,
-        Optional<FencingToken> done,
-        JobFilter filter,
         boolean mayTakeOver,
         Optional<NameTerms> name) {
 
@@ -54,48 +50,24 @@ public record ClaimRequest(
             boolean isConstant) {}
 
     public static ClaimRequest ofJob(JobId job, String worker, long leaseMicros, Optional<NameTerms> name) {
-        return new ClaimRequest(
-                Optional.of(job),
-                1,
-                worker,
-                leaseMicros,
-                Optional.empty(),
-                Optional.empty(),
-                JobFilter.NONE,
-                false,
-                name);
+        return new ClaimRequest(Optional.of(job), 1, worker, leaseMicros, Optional.empty(), false, name);
     }
 
-    public static ClaimRequest ofDue(
-            int limit, String worker, long leaseMicros, Optional<Instant> scanStart, JobFilter filter) {
-        return new ClaimRequest(
-                Optional.empty(),
-                limit,
-                worker,
-                leaseMicros,
-                scanStart,
-                Optional.empty(),
-                filter,
-                true,
-                Optional.empty());
+    public static ClaimRequest ofDue(int limit, String worker, long leaseMicros, Optional<Instant> scanStart) {
+        return new ClaimRequest(Optional.empty(), limit, worker, leaseMicros, scanStart, true, Optional.empty());
     }
 
     /** Returns a copy that scans the queue from its beginning. */
     public ClaimRequest fromBeginning(int newLimit) {
-        return new ClaimRequest(job, newLimit, worker, leaseMicros, Optional.empty(), done, filter, mayTakeOver, name);
-    }
-
-    public ClaimRequest completing(FencingToken token) {
-        return new ClaimRequest(
-                job, limit, worker, leaseMicros, scanStart, Optional.of(token), filter, mayTakeOver, name);
+        return new ClaimRequest(job, newLimit, worker, leaseMicros, Optional.empty(), mayTakeOver, name);
     }
 
     public ClaimRequest withWorker(String column) {
-        return new ClaimRequest(job, limit, column, leaseMicros, scanStart, done, filter, mayTakeOver, name);
+        return new ClaimRequest(job, limit, column, leaseMicros, scanStart, mayTakeOver, name);
     }
 
     public ClaimRequest takingOver() {
-        return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, done, filter, true, name);
+        return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, true, name);
     }
 
     /** Returns a copy of this request for a name, which may replace the unfinished run that has been read. */

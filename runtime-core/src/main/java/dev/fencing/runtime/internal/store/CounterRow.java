@@ -68,7 +68,7 @@ final class CounterRow {
         String counter = jobs.sharedCounter().orElse("of " + jobs);
         return new SQLException(
                 "The shared counter " + counter + " has fallen behind the epochs of " + jobs
-                        + ". Reset it with EpochReset. A sequence must have CACHE 1.",
+                        + ". Reset it with the command reset-epochs. A sequence must have CACHE 1.",
                 cause);
     }
 }

@@ -26,7 +26,7 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
             """;
 
     private static final String OLDEST = """
-            SELECT {id}, {epoch} FROM {jobs} WHERE {status} = {claimed} AND {lease} < {now} {filter}
+            SELECT {id}, {epoch} FROM {jobs} WHERE {status} = {claimed} AND {lease} < {now}
              ORDER BY {lease} LIMIT {limit}
             """;
 
@@ -55,8 +55,8 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
     private static final Instant RECORD_START = Instant.parse("2000-01-01T00:00:00Z");
     private static final long RECORD_SECONDS = 600_000_000;
 
-    public List<ClaimMark> oldest(Connection connection, JobFilter filter, int limit) throws SQLException {
-        return select(connection, filter, limit, "");
+    public List<ClaimMark> oldest(Connection connection, int limit) throws SQLException {
+        return select(connection, limit, "");
     }
 
     /**
@@ -118,7 +118,7 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
 
     /** Locks the rows of expired claims, except those that are locked already. Requires a transaction. */
     public List<ClaimMark> lockOldest(Connection connection, int limit) throws SQLException {
-        return select(connection, JobFilter.NONE, limit, dialect.tryUpdateLock());
+        return select(connection, limit, dialect.tryUpdateLock());
     }
 
     /** Makes the job of a claim from {@link #lockOldest} pending. */
@@ -149,10 +149,9 @@ public record ExpiredClaims(Dialect dialect, JobSchema jobs) {
         return dialect.bindable(recordedTime(claim));
     }
 
-    private List<ClaimMark> select(Connection connection, JobFilter filter, int limit, String lock)
-            throws SQLException {
-        String sql = dialect.withClock(filter.applyTo(jobs.sql(OLDEST, limit))) + lock;
-        return ClaimedJob.query(connection, sql, filter.parameters(dialect).toArray()).stream()
+    private List<ClaimMark> select(Connection connection, int limit, String lock) throws SQLException {
+        String sql = dialect.withClock(jobs.sql(OLDEST, limit)) + lock;
+        return ClaimedJob.query(connection, sql).stream()
                 .map(row -> new ClaimMark(jobs, row.job(), row.epoch()))
                 .toList();
     }

@@ -4,7 +4,6 @@ import dev.fencing.runtime.Acknowledgement;
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.InternalAccess;
 import dev.fencing.runtime.JobId;
-import dev.fencing.runtime.internal.jdbc.BatchCounts;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
@@ -184,29 +183,6 @@ public final class JobStatements {
     private IllegalStateException unchanged(FencingToken token) {
         return new IllegalStateException(token + " is still held, but its row in " + jobs
                 + " was not updated. Check for a trigger that discards updates.");
-    }
-
-    /** Acknowledges many claims of queued jobs as one batch, in the connection's transaction. */
-    public List<Acknowledgement> acknowledgeAll(Connection connection, String statement, List<FencingToken> tokens)
-            throws SQLException {
-        int[] counts;
-        try (PreparedStatement batch = connection.prepareStatement(sql(statement))) {
-            for (FencingToken token : tokens) {
-                epochs.requireOwn(token);
-                Jdbc.bind(batch, parameters(token));
-                batch.addBatch();
-            }
-            counts = batch.executeBatch();
-        }
-        List<Acknowledgement> answers = new ArrayList<>(tokens.size());
-        for (int i = 0; i < counts.length; i++) {
-            FencingToken token = tokens.get(i);
-            answers.add(
-                    BatchCounts.reported(counts, i) == 1
-                            ? new Acknowledgement.Accepted(token)
-                            : acknowledge(connection, statement, token));
-        }
-        return answers;
     }
 
     /** Checks that the claim is current, and locks it until the transaction ends. */

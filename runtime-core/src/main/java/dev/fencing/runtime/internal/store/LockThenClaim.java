@@ -1,6 +1,5 @@
 package dev.fencing.runtime.internal.store;
 
-import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
@@ -27,7 +26,7 @@ final class LockThenClaim {
     private static final String LOCK_EXPIRED = """
             SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
-             WHERE {status} = {claimed} AND {lease} < {now} {filter}
+             WHERE {status} = {claimed} AND {lease} < {now}
              ORDER BY {lease}
              LIMIT {limit}
                FOR UPDATE SKIP LOCKED
@@ -36,7 +35,7 @@ final class LockThenClaim {
     private static final String LOCK_DUE = """
             SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
-             WHERE {status} = {pending} AND {run_at} <= {now} {filter}
+             WHERE {status} = {pending} AND {run_at} <= {now}
              ORDER BY {run_at}
              LIMIT {limit}
                FOR UPDATE SKIP LOCKED
@@ -66,10 +65,6 @@ final class LockThenClaim {
 
     /** Claims the jobs in the connection's transaction, which must contain no other work. */
     List<ClaimedJob> run(Connection connection) throws SQLException {
-        if (request.done().isPresent()
-                && !isCompleted(connection, request.done().get())) {
-            return List.of();
-        }
         List<ClaimedJob> locked = lock(connection);
         if (locked.isEmpty()) {
             return List.of();
@@ -77,11 +72,6 @@ final class LockThenClaim {
         return jobs.sharedCounter().isPresent()
                 ? claimWithSharedCounter(connection, locked)
                 : claimWithJobCounter(connection, locked);
-    }
-
-    private boolean isCompleted(Connection connection, FencingToken done) throws SQLException {
-        Object job = dialect.bindable(done.jobId().value());
-        return Jdbc.update(connection, jobs.sql(JobStatements.COMPLETE), job, done.epoch()) == 1;
     }
 
     private List<ClaimedJob> lock(Connection connection) throws SQLException {
@@ -92,12 +82,10 @@ final class LockThenClaim {
                     request.parameters(
                             List.of(dialect.bindable(request.job().get().value()))));
         }
-        Object[] filter = request.filter().parameters(dialect).toArray();
-        List<ClaimedJob> locked =
-                new ArrayList<>(ClaimedJob.query(connection, sql(LOCK_EXPIRED, request.limit()), filter));
+        List<ClaimedJob> locked = new ArrayList<>(ClaimedJob.query(connection, sql(LOCK_EXPIRED, request.limit())));
         int left = request.limit() - locked.size();
         if (left > 0) {
-            locked.addAll(ClaimedJob.query(connection, sql(LOCK_DUE, left), filter));
+            locked.addAll(ClaimedJob.query(connection, sql(LOCK_DUE, left)));
         }
         return locked;
     }
@@ -149,6 +137,6 @@ final class LockThenClaim {
     }
 
     private String sql(String statement, int limit) {
-        return dialect.withClock(request.filter().applyTo(jobs.sql(request.applyTo(statement), limit)));
+        return dialect.withClock(jobs.sql(request.applyTo(statement), limit));
     }
 }

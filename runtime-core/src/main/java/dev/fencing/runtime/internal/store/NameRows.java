@@ -4,6 +4,7 @@ import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
 import dev.fencing.runtime.internal.jdbc.JobSchema;
+import dev.fencing.runtime.internal.jdbc.TableHome;
 import dev.fencing.runtime.internal.store.LeaseRow.State;
 import dev.fencing.runtime.internal.store.StoredLease.Columns;
 import dev.fencing.runtime.internal.store.StoredLease.Status;
@@ -29,7 +30,7 @@ import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a lease table without a lock, and changes their worker column. */
-public record NameRows(Dialect dialect, JobSchema jobs) {
+public final class NameRows {
 
     /** The prefix of the rows that the runtime keeps for itself. It sorts before the names that people choose. */
     public static final String RESERVED = "!fencing:";
@@ -56,6 +57,24 @@ public record NameRows(Dialect dialect, JobSchema jobs) {
 
     /** How many characters fit into the columns for the name and the worker. */
     public record Widths(int name, int worker) {}
+
+    private final Dialect dialect;
+    private final JobSchema jobs;
+
+    public NameRows(Dialect dialect, JobSchema jobs) {
+        this.dialect = dialect;
+        this.jobs = jobs;
+    }
+
+    public ClaimMark mark(JobId name, long epoch) {
+        return new ClaimMark(jobs, name, epoch);
+    }
+
+    /** Returns where this connection finds the table, and throws if it finds none. */
+    public TableHome home(Connection connection) throws SQLException {
+        Jdbc.execute(connection, jobs.sql("SELECT 1 FROM {jobs} WHERE 1 = 0"));
+        return TableHome.of(connection, dialect, jobs);
+    }
 
     /** The database may match the name without regard to case, so the row's own id is ignored. */
     public LeaseRow read(Connection connection, JobId name) throws SQLException {

@@ -2,8 +2,10 @@ package dev.fencing.runtime.internal.store;
 
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
+import dev.fencing.runtime.internal.jdbc.JobSchema;
 import dev.fencing.runtime.internal.jdbc.OwnWork;
 import dev.fencing.runtime.internal.store.StoredLease.Columns;
 import dev.fencing.runtime.internal.store.StoredLease.Status;
@@ -25,7 +27,7 @@ import java.util.function.UnaryOperator;
  * Writes an operator's changes to a {@link StoredLease}. Each returns false if the row is locked, or is no longer in a
  * state that allows the change. None changes the epoch.
  */
-public record OperatorStatements(NameRows rows) {
+public final class OperatorStatements {
 
     private static final Duration LOCK_WAIT = Duration.ofMillis(500);
     private static final Duration IDLE_LIMIT = Duration.ofSeconds(5);
@@ -44,6 +46,16 @@ public record OperatorStatements(NameRows rows) {
 
     private static final String RESERVE =
             "INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}) VALUES (?, {done}, {later}, 0)";
+
+    private final Dialect dialect;
+    private final JobSchema jobs;
+    private final NameRows rows;
+
+    public OperatorStatements(Dialect dialect, JobSchema jobs) {
+        this.dialect = dialect;
+        this.jobs = jobs;
+        this.rows = new NameRows(dialect, jobs);
+    }
 
     /** A run that has succeeded meanwhile is left alone. */
     public boolean expire(Connection connection, JobId name, LeaseRow seen, String worker) throws SQLException {
@@ -67,14 +79,13 @@ public record OperatorStatements(NameRows rows) {
                             reason, Duration.between(Instant.now(), until).truncatedTo(ChronoUnit.MICROS)));
         }
         List<Long> floor = Jdbc.numbers(connection, sql("SELECT {epoch} FROM {jobs} WHERE {id} = " + Purge.FLOOR));
-        return rows.dialect()
-                .insertIfAbsent(
-                        connection,
-                        sql(CREATE),
-                        name.value(),
-                        micros(Instant.now(), until),
-                        floor.isEmpty() ? 0L : floor.get(0),
-                        WorkerColumn.ofPause(reason, WorkerColumn.Mark.PAUSED));
+        return dialect.insertIfAbsent(
+                connection,
+                sql(CREATE),
+                name.value(),
+                micros(Instant.now(), until),
+                floor.isEmpty() ? 0L : floor.get(0),
+                WorkerColumn.ofPause(reason, WorkerColumn.Mark.PAUSED));
     }
 
     public boolean endPause(Connection connection, JobId name) throws SQLException {
@@ -96,7 +107,7 @@ public record OperatorStatements(NameRows rows) {
                                 life,
                                 id)
                         > 0
-                || rows.dialect().insertIfAbsent(connection, sql(RESERVE), id, life);
+                || dialect.insertIfAbsent(connection, sql(RESERVE), id, life);
     }
 
     /** Removes the record of {@link #request}, and returns whether there was one. */
@@ -118,17 +129,15 @@ public record OperatorStatements(NameRows rows) {
     private boolean change(
             Connection connection, JobId name, Predicate<LeaseRow> isAllowed, UnaryOperator<StoredLease> action)
             throws SQLException {
-        String lock = sql("SELECT {id}, {epoch} FROM {jobs} WHERE {id} = ? ")
-                + rows.dialect().tryUpdateLock();
+        String lock = sql("SELECT {id}, {epoch} FROM {jobs} WHERE {id} = ? ") + dialect.tryUpdateLock();
         for (Deadline end = Deadline.after(LOCK_WAIT); !end.hasPassed(); LockSupport.parkNanos(5_000_000)) {
             try {
-                Optional<Boolean> isChanged =
-                        OwnWork.inShortTransaction(connection, rows.dialect(), IDLE_LIMIT, own -> {
-                            List<ClaimedJob> locked = ClaimedJob.query(own, lock, name.value());
-                            return locked.isEmpty()
-                                    ? Optional.empty()
-                                    : Optional.of(apply(own, locked.get(0).job(), isAllowed, action));
-                        });
+                Optional<Boolean> isChanged = OwnWork.inShortTransaction(connection, dialect, IDLE_LIMIT, own -> {
+                    List<ClaimedJob> locked = ClaimedJob.query(own, lock, name.value());
+                    return locked.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(apply(own, locked.get(0).job(), isAllowed, action));
+                });
                 if (isChanged.isPresent()) {
                     deleteUnused(connection, rows.reserved(NameRows.PAUSE, name));
                     return isChanged.get();
@@ -154,7 +163,7 @@ public record OperatorStatements(NameRows rows) {
         write(connection, name, after.own());
         JobId reserved = rows.reserved(NameRows.PAUSE, name);
         if (after.kept().isPresent()) {
-            rows.dialect().insertIfAbsent(connection, sql(RESERVE), reserved.value(), 0L);
+            dialect.insertIfAbsent(connection, sql(RESERVE), reserved.value(), 0L);
             write(connection, reserved, after.kept().get());
         } else if (before.kept().isPresent()) {
             write(connection, reserved, new Columns(Status.DONE, "taken", before.now(), Optional.empty()));
@@ -191,6 +200,6 @@ public record OperatorStatements(NameRows rows) {
     }
 
     private String sql(String statement) {
-        return rows.dialect().withClock(rows.jobs().sql(statement));
+        return dialect.withClock(jobs.sql(statement));
     }
 }

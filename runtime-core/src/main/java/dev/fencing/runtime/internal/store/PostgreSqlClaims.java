@@ -51,17 +51,17 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
             """.formatted(Purge.FLOOR);
 
     private static final String CLAIM_DUE = """
-            WITH {completion} lapsed AS MATERIALIZED (
+            WITH lapsed AS MATERIALIZED (
                 SELECT {id} AS job, {epoch} AS replaced
                   FROM {jobs}
-                 WHERE {status} = {claimed} AND {lease} < (SELECT clock_timestamp()) {filter} {if completed}
+                 WHERE {status} = {claimed} AND {lease} < (SELECT clock_timestamp())
                  ORDER BY {lease}
                  LIMIT {limit}
                    FOR NO KEY UPDATE SKIP LOCKED
             ), due AS MATERIALIZED (
                 SELECT {id} AS job
                   FROM {jobs}
-                 WHERE {status} = {pending} AND {run_at} <= (SELECT clock_timestamp()) {filter} {if completed}
+                 WHERE {status} = {pending} AND {run_at} <= (SELECT clock_timestamp())
                  ORDER BY {run_at}
                  LIMIT {limit}
                    FOR UPDATE SKIP LOCKED
@@ -84,10 +84,10 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
      * before it. In a busy queue this usually finds enough jobs.
      */
     private static final String CLAIM_FROM_CURSOR = """
-            WITH {completion} free AS MATERIALIZED (
+            WITH free AS MATERIALIZED (
                 SELECT {id} AS job, CAST(NULL AS bigint) AS replaced
                   FROM {jobs}
-                 WHERE {status} = {pending} AND {run_at} BETWEEN ? AND (SELECT clock_timestamp()) {filter} {if completed}
+                 WHERE {status} = {pending} AND {run_at} BETWEEN ? AND (SELECT clock_timestamp())
                  ORDER BY {run_at}
                  LIMIT {limit}
                    FOR UPDATE SKIP LOCKED
@@ -99,16 +99,6 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
              WHERE j.{id} = free.job
             RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}, current_schema()
             """;
-
-    /** Completes a job within the claim statement, so that both share one commit. */
-    private static final String COMPLETION = "completed AS (" + JobStatements.COMPLETE + " RETURNING {id}),";
-
-    /**
-     * The parts of a statement run in any order unless one depends on another (7.8.4 "Data-Modifying Statements in
-     * WITH"). This condition makes the completion precede the locking of new jobs. A completion may wait for another
-     * worker's locks, and would deadlock if it already held some of its own.
-     */
-    private static final String IF_COMPLETED = "AND EXISTS (SELECT FROM completed)";
 
     private static final String NEXT_PER_JOB = "j.{epoch} + 1";
 
@@ -197,21 +187,11 @@ record PostgreSqlClaims(Dialect dialect) implements Claims {
 
     private List<ClaimedJob> claimDue(Connection connection, JobSchema jobs, ClaimRequest request, String nextEpoch)
             throws SQLException {
-        String statement = (request.scanStart().isPresent() ? CLAIM_FROM_CURSOR : CLAIM_DUE)
-                .replace("{completion}", request.done().isPresent() ? COMPLETION : "")
-                .replace("{if completed}", request.done().isPresent() ? IF_COMPLETED : "");
+        String statement = request.scanStart().isPresent() ? CLAIM_FROM_CURSOR : CLAIM_DUE;
         List<Object> parameters = new ArrayList<>();
-        request.done()
-                .ifPresent(done ->
-                        parameters.addAll(List.of(dialect.bindable(done.jobId().value()), done.epoch())));
         request.scanStart().map(dialect::bindable).ifPresent(parameters::add);
-        List<Object> filter = request.filter().parameters(dialect);
-        parameters.addAll(filter);
-        if (request.scanStart().isEmpty()) {
-            parameters.addAll(filter); // the filter appears twice: for expired jobs and for pending ones
-        }
         parameters.addAll(List.of(request.worker(), request.leaseMicros()));
-        String sql = jobs.sql(withNextEpoch(request.filter().applyTo(statement), nextEpoch), request.limit());
+        String sql = jobs.sql(withNextEpoch(statement, nextEpoch), request.limit());
         return ClaimedJob.query(connection, sql, parameters.toArray());
     }
 }

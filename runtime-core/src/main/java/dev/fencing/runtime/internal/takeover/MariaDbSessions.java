@@ -33,7 +33,7 @@ final class MariaDbSessions implements Sessions {
 
     /**
      * How many concurrent transactions of one claim can be marked. A user lock has only one owner, so each transaction
-     * needs its own lock name, called a slot. Workers of release 0.4.0 and earlier know only the first eight.
+     * needs its own lock name, called a slot.
      */
     private static final int SLOTS = 64;
 

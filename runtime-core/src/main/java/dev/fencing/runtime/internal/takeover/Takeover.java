@@ -12,7 +12,6 @@ import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.ClaimedJob;
 import dev.fencing.runtime.internal.store.ExpiredClaims;
-import dev.fencing.runtime.internal.store.JobFilter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -29,8 +28,7 @@ import javax.sql.DataSource;
  * <p>Normally the job is claimed first, after which those sessions cannot commit anyway. If the old holder has locked
  * the job's row, the job cannot be claimed. The row's expired lease then does not prove a pause, since the lock also
  * blocks that holder's renewals. The holder of a name renews in {@code SideRenewals} instead. The holder of a queued
- * job, or one of an older release, only sends {@linkplain Sessions#signal signals}, so sessions are ended only after a
- * second without one.
+ * job only sends {@linkplain Sessions#signal signals}, so sessions are ended only after a second without one.
  */
 public final class Takeover {
 
@@ -115,11 +113,11 @@ public final class Takeover {
      * Finds expired jobs that claims skip because their rows are locked, and ends the sessions of their paused workers.
      * Returns whether there were such jobs.
      */
-    public boolean sweep(JobFilter filter) throws SQLException {
+    public boolean sweep() throws SQLException {
         // Claims take the oldest expired jobs that are not locked, so the locked ones remain at the start of this list.
         List<ClaimMark> locked = OwnWork.inOwnStatement(dataSource, connection -> {
             List<ClaimMark> found = new ArrayList<>();
-            for (ClaimMark claim : expired.oldest(connection, filter, BATCH)) {
+            for (ClaimMark claim : expired.oldest(connection, BATCH)) {
                 if (!expired.isBlocked(connection, claim)) {
                     break;
                 }
@@ -139,7 +137,7 @@ public final class Takeover {
      */
     public long rescue() throws SQLException {
         long count = rescueUnlocked();
-        return sweep(JobFilter.NONE) ? count + rescueUnlocked() : count;
+        return sweep() ? count + rescueUnlocked() : count;
     }
 
     /**

@@ -2,8 +2,10 @@ package shop;
 
 import dev.fencing.annotations.*;
 import dev.fencing.runtime.FencedTransaction;
+import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.spring.*;
 import jakarta.persistence.*;
+import java.time.Duration;
 import java.util.concurrent.*;
 import java.util.stream.*;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -12,6 +14,7 @@ import org.springframework.transaction.annotation.*;
 import org.springframework.transaction.support.TransactionTemplate;
 
 class Jobs {
+    private NamedLeases leases;
     FencedJobs jobs;
     FencedTransactions transactions;
     Products products;
@@ -29,7 +32,7 @@ class Jobs {
     Steps steps;
 
     @Scheduled(fixedRate = 1)
-    void accepted() {
+    void accepted() throws Exception {
         jobs.runIfFree("a", tx -> {
             products.findAll().forEach(Product::retire);
             products.findAll().forEach(products::save);
@@ -46,7 +49,7 @@ class Jobs {
             shared();
         });
         jobs.runIfFree("b", this::count);
-        jobs.executeIfFree("c", execution -> transactions.runInTransaction(execution, tx -> products.deleteAll()));
+        leases.runIfFree("c", "worker", Duration.ofMinutes(1), execution -> transactions.runInTransaction(execution, tx -> products.deleteAll()));
         runner.fenced(() -> products.deleteAll());
     }
 
@@ -95,7 +98,7 @@ class Jobs {
 
     private void store(Stock stock) { stocks.save(stock); }
 
-    void leaving(javax.sql.DataSource pool) {
+    void leaving(javax.sql.DataSource pool) throws Exception {
         // expect: UnfencedWrite
         shared();
 
@@ -137,10 +140,10 @@ class Jobs {
         });
 
         // expect: UnfencedWrite
-        jobs.executeIfFree("b", execution -> products.getReferenceById(1L).retire());
+        leases.runIfFree("b", "worker", Duration.ofMinutes(1), execution -> products.getReferenceById(1L).retire());
 
         // expect: UnfencedWrite
-        jobs.executeIfFree("c", execution -> execution.runInTransaction(pool, tx -> pricing.reprice(tx)));
+        leases.runIfFree("c", "worker", Duration.ofMinutes(1), execution -> execution.runInTransaction(pool, tx -> pricing.reprice(tx)));
     }
 
     @Scheduled(fixedRate = 1)
@@ -178,7 +181,7 @@ class Web {
     Steps steps;
     Jobs jobs;
 
-    void edit(Product product, Stock stock) {
+    void edit(Product product, Stock stock) throws Exception {
         product.retire();
         steps.retire();
         jobs.accepted();

@@ -1,8 +1,10 @@
 package shop;
 
 import dev.fencing.annotations.*;
+import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.spring.*;
 import jakarta.persistence.*;
+import java.time.Duration;
 import java.util.*;
 import org.springframework.data.jpa.repository.*;
 import org.springframework.scheduling.annotation.*;
@@ -64,17 +66,18 @@ class ArchiveJob extends BaseJob {
 
 @NonJobWriter(tables = "line", reason = "web edits")
 class JobAndWeb {
+    private NamedLeases leases;
     FencedJobs jobs;
     Lines lines;
 
     public void edit() { clear(); }
 
     @Scheduled(fixedRate = 1)
-    public void run() {
+    public void run() throws Exception {
         jobs.runIfFree("a", tx -> clear());
 
         // expect: UnfencedWrite
-        jobs.executeIfFree("a", execution -> clear());
+        leases.runIfFree("a", "worker", Duration.ofMinutes(1), execution -> clear());
     }
 
     private void clear() { lines.deleteAll(); }

@@ -1,7 +1,9 @@
 package shop;
 
+import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.spring.*;
 import jakarta.persistence.*;
+import java.time.Duration;
 import java.util.*;
 import java.util.concurrent.*;
 import java.util.function.*;
@@ -10,6 +12,7 @@ import org.springframework.transaction.annotation.*;
 import org.springframework.transaction.support.TransactionTemplate;
 
 class Mistakes {
+    private NamedLeases leases;
     Invoices invoices;
     Customers customers;
     Office office;
@@ -127,7 +130,7 @@ class Mistakes {
         filed.remind();
     }
 
-    void late() {
+    void late() throws Exception {
         List<Runnable> queue = new ArrayList<>();
 
         // expect: UnfencedWrite
@@ -140,7 +143,7 @@ class Mistakes {
         jobs.runIfFree("a", tx -> office.pay(current));
 
         // expect: UnfencedWrite
-        jobs.executeIfFree("a", run -> transactions.inTransaction(run, tx -> invoices.require(1)).remind());
+        leases.runIfFree("a", "worker", Duration.ofMinutes(1), run -> transactions.inTransaction(run, tx -> invoices.require(1)).remind());
 
         jobs.runIfFree("a", tx -> { handOff(current); ownSession(); });
     }

@@ -3,10 +3,12 @@ package shop
 import dev.fencing.annotations.FencedWrite
 import dev.fencing.annotations.NonJobWriter
 import dev.fencing.runtime.FencedTransaction
+import dev.fencing.runtime.NamedLeases
 import dev.fencing.runtime.spring.FencedJobs
 import dev.fencing.runtime.spring.FencedTransactions
 import dev.fencing.runtime.spring.LockedLoad
 import jakarta.persistence.EntityManager
+import java.time.Duration
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.ExecutorService
 import javax.sql.DataSource
@@ -35,6 +37,8 @@ class Jobs(
     private val runner: Runner,
     private val steps: Steps,
 ) {
+    private lateinit var leases: NamedLeases
+
     @Scheduled(fixedRate = 1)
     fun accepted() {
         jobs.runIfFree<Exception>("a") { tx ->
@@ -53,7 +57,7 @@ class Jobs(
             shared()
         }
         jobs.runIfFree<Exception>("b", ::count)
-        jobs.executeIfFree<Exception>("c") { execution -> transactions.runInTransaction<Exception>(execution) { products.deleteAll() } }
+        leases.runIfFree("c", "worker", Duration.ofMinutes(1)) { execution -> transactions.runInTransaction<Exception>(execution) { products.deleteAll() } }
         runner.fenced { products.deleteAll() }
     }
 
@@ -142,10 +146,10 @@ class Jobs(
         }
 
         // expect: UnfencedWrite
-        jobs.executeIfFree<Exception>("b") { products.getReferenceById(1L).retire() }
+        leases.runIfFree("b", "worker", Duration.ofMinutes(1)) { products.getReferenceById(1L).retire() }
 
         // expect: UnfencedWrite
-        jobs.executeIfFree<Exception>("c") { execution -> execution.runInTransaction<Exception>(pool) { pricing.reprice(it) } }
+        leases.runIfFree("c", "worker", Duration.ofMinutes(1)) { execution -> execution.runInTransaction<Exception>(pool) { pricing.reprice(it) } }
     }
 
     @Scheduled(fixedRate = 1)

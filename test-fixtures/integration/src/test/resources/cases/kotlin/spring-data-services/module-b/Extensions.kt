@@ -2,6 +2,7 @@ package shop
 
 import dev.fencing.annotations.FencedWrite
 import dev.fencing.annotations.NonJobWriter
+import dev.fencing.runtime.NamedLeases
 import dev.fencing.runtime.spring.FencedJobs
 import dev.fencing.runtime.spring.FencedTransactions
 import jakarta.persistence.EntityManager
@@ -67,6 +68,8 @@ class ArchiveJob(jobs: FencedJobs, private val lines: Lines, private val extensi
 
 @NonJobWriter(tables = ["line"], reason = "web edits")
 open class JobAndWeb(private val jobs: FencedJobs, private val lines: Lines) {
+    private lateinit var leases: NamedLeases
+
     open fun edit() = clear()
 
     @Scheduled(fixedRate = 1)
@@ -74,7 +77,7 @@ open class JobAndWeb(private val jobs: FencedJobs, private val lines: Lines) {
         jobs.runIfFree<Exception>("a") { clear() }
 
         // expect: UnfencedWrite
-        jobs.executeIfFree<Exception>("a") { clear() }
+        leases.runIfFree("a", "worker", Duration.ofMinutes(1)) { clear() }
     }
 
     private fun clear() = lines.deleteAll()
@@ -108,14 +111,16 @@ open class Extensions(private val lines: Lines, private val provider: ObjectProv
 }
 
 class Options(private val jobs: FencedJobs, private val transactions: FencedTransactions, private val jdbc: JdbcTemplate, private val lines: Lines) {
+    private lateinit var leases: NamedLeases
+
     @Scheduled(cron = "@daily")
     fun nightly() {
         jobs.withIsolation(Isolation.SERIALIZABLE).runIfFree<Exception>("a") { lines.getReferenceById(1L).amount++ }
 
-        val slow = jobs.withLease(Duration.ofMinutes(5)).withIsolation(Isolation.REPEATABLE_READ)
+        val slow = jobs.withMinInterval(Duration.ofMinutes(5)).withIsolation(Isolation.REPEATABLE_READ)
         slow.runIfFree<Exception>("a") { jdbc.update("DELETE FROM line") }
 
-        jobs.withLease(Duration.ofMinutes(5)).executeIfFree<Exception>("a") { execution ->
+        leases.runIfFree("a", "worker", Duration.ofMinutes(1)) { execution ->
             transactions.withIsolation(Isolation.SERIALIZABLE).runInTransaction<Exception>(execution) { lines.deleteAll() }
 
             // expect: UnfencedWrite

@@ -1,8 +1,10 @@
 package shop
 
+import dev.fencing.runtime.NamedLeases
 import dev.fencing.runtime.spring.FencedJobs
 import dev.fencing.runtime.spring.FencedTransactions
 import jakarta.persistence.EntityManagerFactory
+import java.time.Duration
 import java.util.concurrent.Callable
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.ExecutorService
@@ -20,6 +22,8 @@ open class Mistakes(
     private val factory: EntityManagerFactory,
     private val executor: ExecutorService,
 ) {
+    private lateinit var leases: NamedLeases
+
     lateinit var current: Invoice
 
     data class Work(val invoice: Invoice, val attempt: Int)
@@ -142,7 +146,7 @@ open class Mistakes(
         jobs.runIfFree<Exception>("a") { office.pay(current) }
 
         // expect: UnfencedWrite
-        jobs.executeIfFree<Exception>("a") { transactions.inTransaction<Invoice, Exception>(it) { invoices.require(1) }.remind() }
+        leases.runIfFree("a", "worker", Duration.ofMinutes(1)) { transactions.inTransaction<Invoice, Exception>(it) { invoices.require(1) }.remind() }
 
         jobs.runIfFree<Exception>("a") {
             handOff(current)

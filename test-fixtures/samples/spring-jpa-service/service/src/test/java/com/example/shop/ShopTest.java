@@ -124,7 +124,7 @@ class ShopTest {
     void aRealConnectionIsReservedForRenewalsDespiteLazyFetching() throws Exception {
         var pool = context.getBean(DataSource.class).unwrap(HikariDataSource.class).getHikariPoolMXBean();
 
-        assertThat(jobs.executeIfFree("idle", execution -> assertThat(pool.getActiveConnections()).isPositive()))
+        assertThat(jobs.executeFencedIfFree("idle", execution -> assertThat(pool.getActiveConnections()).isPositive()))
                 .isTrue();
     }
 

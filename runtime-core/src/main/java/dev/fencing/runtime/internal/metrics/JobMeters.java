@@ -1,4 +1,4 @@
-package dev.fencing.runtime.micrometer;
+package dev.fencing.runtime.internal.metrics;
 
 import dev.fencing.runtime.JobRun;
 import io.micrometer.core.instrument.FunctionCounter;

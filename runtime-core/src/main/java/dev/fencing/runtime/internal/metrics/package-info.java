@@ -1,5 +1,5 @@
 /** Meters for Micrometer. */
 @NullMarked
-package dev.fencing.runtime.micrometer;
+package dev.fencing.runtime.internal.metrics;
 
 import org.jspecify.annotations.NullMarked;

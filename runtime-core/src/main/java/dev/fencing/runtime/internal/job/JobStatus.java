@@ -1,4 +1,4 @@
-package dev.fencing.runtime;
+package dev.fencing.runtime.internal.job;
 
 /**
  * What the lease table says about one name, for the whole cluster.

@@ -1,7 +1,7 @@
-package dev.fencing.runtime;
+package dev.fencing.runtime.internal.fence;
 
-import dev.fencing.runtime.internal.fence.CommitFence;
-import dev.fencing.runtime.internal.fence.ConnectionFence;
+import dev.fencing.runtime.ExecutionCancelledException;
+import dev.fencing.runtime.OutcomeUnknownException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
@@ -9,8 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For framework integrations: fences one transaction that the framework begins and ends. Applications use
- * {@link Execution#inTransaction}. Call, in this order:
+ * Fences one transaction that a framework begins and ends. Call, in this order:
  *
  * <ol>
  *   <li>{@link #run}, and <b>roll back if it throws</b>;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>if anything has failed, after the connection has returned to its pool: {@link #resolve}.
  * </ol>
  *
- * <p>On a connection of a {@link FencingDataSource}, the session is marked at the work's first statement, and the claim
+ * <p>On a connection of a {@code FencingDataSource}, the session is marked at the work's first statement, and the claim
  * is checked inside {@code commit()} instead of at the end of {@link #run}. The job's row is then not locked while the
  * framework's callbacks run.
  *
@@ -29,8 +28,8 @@ public final class TransactionFence {
 
     private final CommitFence fence;
 
-    TransactionFence(CommitFence fence) {
-        this.fence = fence;
+    public TransactionFence(RunningJob job) {
+        this.fence = job.newFence();
     }
 
     /**
@@ -41,23 +40,11 @@ public final class TransactionFence {
      * @throws IllegalStateException if the connection is in auto-commit mode, or this fence has been used
      */
     public <T extends @Nullable Object, X extends Exception> T run(
-            Connection transaction, FencedTransaction.Work<T, X> work) throws SQLException, X {
+            Connection transaction, TransactionBody.Work<T, X> work) throws SQLException, X {
         fence.requireUnused(transaction);
         Optional<ConnectionFence> wrapper = ConnectionFence.of(transaction);
         wrapper.ifPresent(found -> found.adopt(fence));
-        return fence.<T, X>run(transaction, FencedTransaction.asBody(work), wrapper.isPresent());
-    }
-
-    /**
-     * Returns false.
-     *
-     * @deprecated A transaction no longer has to begin again because of a renewal. Remove the call.
-     */
-    @Deprecated(since = "0.4.0")
-    @CheckReturnValue
-    @SuppressWarnings("InlineMeSuggester")
-    public boolean restart() {
-        return false;
+        return fence.<T, X>run(transaction, work, wrapper.isPresent());
     }
 
     /** Call just before the commit. Takes a round trip only if the lease has run out. Roll back if it throws. */
@@ -74,7 +61,7 @@ public final class TransactionFence {
      * Removes the epoch and the advisory locks that {@link #run} set on the session. It may be called before
      * {@link #afterCommit}.
      *
-     * @throws SQLException if the connection must not be used again; see {@link Discard}
+     * @throws SQLException if the connection must not be used again
      */
     public void release() throws SQLException {
         fence.release();
@@ -89,7 +76,6 @@ public final class TransactionFence {
      * @throws SQLTransactionRollbackException if it has rolled back because the connection broke during the commit
      * @throws OutcomeUnknownException if it may have committed
      */
-    @CheckReturnValue
     public boolean resolve(Throwable failure) throws SQLException {
         return fence.resolve(failure);
     }

@@ -1,4 +1,4 @@
-package dev.fencing.runtime.micrometer;
+package dev.fencing.runtime.internal.metrics;
 
 import dev.fencing.runtime.Acknowledgement;
 import dev.fencing.runtime.Arbiter;

@@ -1,6 +1,11 @@
-package dev.fencing.runtime;
+package dev.fencing.runtime.internal.operations;
 
+import dev.fencing.runtime.JobAccess;
+import dev.fencing.runtime.JobId;
+import dev.fencing.runtime.LeaseKeeper;
+import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.job.JobStates;
+import dev.fencing.runtime.internal.job.JobStatus;
 import dev.fencing.runtime.internal.job.Operator;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -9,14 +14,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an operator can do to the jobs of a lease table, on whichever instance they run. {@link NamedLeases#runNow}
- * starts one. Thread-safe.
+ * What an operator can do to the jobs of a lease table, on whichever instance they run. Thread-safe.
  *
  * <pre>{@code
  * JobOperations.Result result = JobOperations.of(keeper).stop("daily-bonus");
  * }</pre>
  */
-@CheckReturnValue
 public final class JobOperations {
 
     /**
@@ -31,8 +34,10 @@ public final class JobOperations {
     private final Operator operator;
 
     private JobOperations(LeaseKeeper keeper) {
-        this.states = new JobStates(keeper.names().rows(), keeper.renewals().defaultConnections());
-        this.operator = new Operator(keeper.arbiter().claimer(), keeper.names(), states);
+        NameClaimer names = JobAccess.names(keeper);
+        this.states = new JobStates(
+                names.rows(), names.sessions(), JobAccess.renewals(keeper).defaultConnections());
+        this.operator = new Operator(names, states);
     }
 
     /** Returns the operations on the table of this keeper's arbiter. The caller closes the keeper. */
@@ -47,12 +52,12 @@ public final class JobOperations {
 
     /** Returns the next names after this text, in the database's order. The size of the table does not slow it. */
     public List<String> names(String after, int limit) throws SQLException {
-        return states.use(connection -> states.rows().names(connection, after, limit));
+        return states.names(after, limit);
     }
 
     /** Returns names that are running, paused or unfinished: at most this number for each status of the table. */
     public List<String> openNames(int limit) throws SQLException {
-        return states.use(connection -> states.rows().openNames(connection, limit));
+        return states.openNames(limit);
     }
 
     /**
@@ -66,7 +71,7 @@ public final class JobOperations {
 
     /**
      * Keeps all calls of a name from running, as if it were taken. If a run is going on, this waits a few seconds for
-     * its end. An unfinished run is not resumed afterwards, but {@link NamedLeases#runNow} continues it.
+     * its end. An unfinished run is not resumed afterwards, but an operator's run continues it.
      *
      * @param until empty to pause until {@link #endPause}
      * @param stops whether to {@link #stop} a run that is going on, so that no other can begin in between
