@@ -145,7 +145,8 @@ class ConsoleReportTest {
             CallPaths.Place call = new CallPaths.Place(caller, caller + ".run", "UPDATE", finding);
             CallPaths.Place write = new CallPaths.Place("Dao", writer, "", finding);
             findings.add(finding.along(new CallPaths(
-                    List.of(new CallPaths.Entry(CallPaths.Origin.JOB, "inventory", List.of(call), List.of(), List.of(), false)),
+                    List.of(new CallPaths.Entry(
+                            CallPaths.Origin.JOB, "inventory", List.of(call), List.of(), List.of(), false)),
                     List.of(new CallPaths.Write(
                             "inventory",
                             write,

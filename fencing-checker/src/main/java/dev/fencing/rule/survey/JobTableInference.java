@@ -1,18 +1,18 @@
 package dev.fencing.rule.survey;
 
-import java.util.function.ToLongFunction;
-import java.util.IdentityHashMap;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import dev.fencing.table.TableOptions;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,13 +91,15 @@ public final class JobTableInference {
     }
 
     /** What a worker does after its claim, such as a retry, is no claim. */
-    private static boolean continuesAnother(ClaimCandidate one, List<ClaimCandidate> all, ToLongFunction<ClaimCandidate> evidence) {
+    private static boolean continuesAnother(
+            ClaimCandidate one, List<ClaimCandidate> all, ToLongFunction<ClaimCandidate> evidence) {
         // A retry stores when it is due. If a row is chosen by any other time, the statement before is its reaper.
         boolean mayBeRetry = !one.hasLease()
                 || (one.claim().fills(one.lease()) && !one.claim().stores(one.lease(), StoredValue.Kind.NOW));
         return all.stream()
                 .anyMatch(other -> (one.givesBackTo(other)
-                                || ((mayBeRetry || other.hasLease()) && evidence.applyAsLong(other) >= evidence.applyAsLong(one)))
+                                || ((mayBeRetry || other.hasLease())
+                                        && evidence.applyAsLong(other) >= evidence.applyAsLong(one)))
                         && other.claim().changesRow()
                         && !other.claim().equals(one.claim())
                         && !other.onlyQueuesFor(one)

@@ -1,13 +1,12 @@
 package dev.fencing.driver.find;
 
-import dev.fencing.write.Write;
-import dev.fencing.rule.Indirection;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Indirection;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Provenance;
@@ -26,6 +25,7 @@ import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.table.Wording;
+import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -245,7 +245,8 @@ final class MapperCheck {
         }
         Indirection how = new Indirection.IndirectWrite(
                 Set.of(),
-                "The allowance on its statement in " + statement.path() + " is no longer needed: remove it.", List.of());
+                "The allowance on its statement in " + statement.path() + " is no longer needed: remove it.",
+                List.of());
         return found.sites().stream()
                 .filter(site -> site.status() == WriteSite.Status.ALLOWED && jobStatements.hasNoEpoch(site.table()))
                 .map(site -> JobStatements.standingFor(site).through(Optional.of(how)))
