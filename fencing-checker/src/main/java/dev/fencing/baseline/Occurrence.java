@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param entry the entry that would accept it
  * @param start the path from its job or other entry point
  * @param path its write, if the finding is about who runs that
- * @param former the occurrence that stood for it in version 3, if that was another
+ * @param earlier the occurrence that stood for it in version 3, if that was another
  */
 public record Occurrence(
         BaselineEntry entry,
@@ -25,7 +25,7 @@ public record Occurrence(
         Fingerprint finding,
         Optional<CallPaths.Entry> start,
         Optional<PathIdentity> path,
-        Optional<Occurrence> former) {
+        Optional<Occurrence> earlier) {
 
     /** Tells a statement from copies of it, by the code that runs it and the place of its text. */
     public record Position(String type, String member, int call, String source, int statement) {
@@ -66,7 +66,7 @@ public record Occurrence(
 
     /** Returns it as the write in one place, even if its entry is for all places. */
     public Occurrence inPlace() {
-        return entry.isOfEntity() ? former.orElse(this) : this;
+        return entry.isOfEntity() ? earlier.orElse(this) : this;
     }
 
     /** Returns the summary of its write, if that is in Java or Kotlin. */

@@ -252,7 +252,7 @@ final class MainTest {
                 .results()
                 .map(match -> match.group())
                 .toList();
-        assertThat(run(0, "explain cli")).contains(options);
+        assertThat(run(0, "explain command-line")).contains(options);
     }
 
     @ParameterizedTest

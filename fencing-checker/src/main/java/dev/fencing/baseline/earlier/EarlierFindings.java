@@ -32,7 +32,7 @@ public final class EarlierFindings {
         return Stream.concat(sql.earlierHashes().stream(), Stream.of(sql.hash()))
                 .distinct()
                 .map(hash -> finding.about(new StatementDigest(hash, sql.complete())))
-                .flatMap(former -> rules.stream().distinct().map(former::as))
+                .flatMap(earlier -> rules.stream().distinct().map(earlier::as))
                 .toList();
     }
 }

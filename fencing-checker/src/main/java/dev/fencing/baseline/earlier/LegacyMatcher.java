@@ -205,8 +205,8 @@ public final class LegacyMatcher {
             return Optional.empty();
         }
         Fingerprints file = ownFiles.computeIfAbsent(path, key -> new Fingerprints(path, fingerprint.text()));
-        for (Finding former : EarlierFindings.of(fingerprint.finding())) {
-            Optional<BaselineEntry> entry = take(file.of(former));
+        for (Finding earlier : EarlierFindings.of(fingerprint.finding())) {
+            Optional<BaselineEntry> entry = take(file.of(earlier));
             if (entry.isPresent()) {
                 return entry;
             }

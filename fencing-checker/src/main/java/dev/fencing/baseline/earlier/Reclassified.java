@@ -92,14 +92,14 @@ public final class Reclassified {
         EarlierFindings.of(finding).forEach(each -> rules.add(each.rule().id()));
         List<String> fingerprints = new ArrayList<>(List.of(today.fingerprint()));
         // A further entry, as for a partner of the statement, has a fingerprint of its own.
-        List<String> former =
+        List<String> earlier =
                 recorded.fingerprints(finding.table().orElse(""), finding).toList();
-        if (former.contains(today.fingerprint())) {
-            fingerprints.addAll(former);
+        if (earlier.contains(today.fingerprint())) {
+            fingerprints.addAll(earlier);
         }
         for (String fingerprint : fingerprints) {
             List<BaselineEntry> entries = byFingerprint.getOrDefault(fingerprint, List.of()).stream()
-                    .filter(each -> rules.contains(each.rule()) && isFormerEntryOf(each, found))
+                    .filter(each -> rules.contains(each.rule()) && isEarlierEntryOf(each, found))
                     .toList();
             List<BaselineEntry> free = atFreePlace(found, entries).toList();
             if (!free.isEmpty()) {
@@ -109,13 +109,13 @@ public final class Reclassified {
         return Stream.empty();
     }
 
-    private static boolean isFormerEntryOf(BaselineEntry entry, Occurrence found) {
+    private static boolean isEarlierEntryOf(BaselineEntry entry, Occurrence found) {
         BaselineEntry today = found.entry();
         // An entry with today's rule and fingerprint is left to Pairing.
         if (entry.rule().equals(today.rule()) && entry.fingerprint().equals(today.fingerprint())) {
             return false;
         }
-        if (!isInPlace(entry, found) && found.former().stream().noneMatch(old -> isInPlace(entry, old))) {
+        if (!isInPlace(entry, found) && found.earlier().stream().noneMatch(old -> isInPlace(entry, old))) {
             return false;
         }
         return coversCaller(entry, today)
@@ -131,10 +131,10 @@ public final class Reclassified {
                 && entry.owner().writer().equals(found.entry().owner().writer());
     }
 
-    private static boolean isAlike(String former, String today) {
-        return former.equals(today)
-                || (CLAIM_RULES.contains(former) && CLAIM_RULES.contains(today))
-                || (GUESSED_RULES.contains(former) && today.equals(Rule.UnverifiableEpoch.id()));
+    private static boolean isAlike(String earlier, String today) {
+        return earlier.equals(today)
+                || (CLAIM_RULES.contains(earlier) && CLAIM_RULES.contains(today))
+                || (GUESSED_RULES.contains(earlier) && today.equals(Rule.UnverifiableEpoch.id()));
     }
 
     /** The finding itself tells what was reported in its place. */
@@ -143,14 +143,14 @@ public final class Reclassified {
         if (reports instanceof EarlierReports.Makers makers) {
             return ofMakers(makers);
         }
-        return reports instanceof EarlierReports.Moved moved ? ofFormerReports(moved) : Stream.empty();
+        return reports instanceof EarlierReports.Moved moved ? ofEarlierReports(moved) : Stream.empty();
     }
 
-    private Stream<BaselineEntry> ofFormerReports(EarlierReports.Moved former) {
-        List<List<BaselineEntry>> byReport = former.reports().stream()
-                .map(report -> ofFormerReport(report, former))
+    private Stream<BaselineEntry> ofEarlierReports(EarlierReports.Moved earlier) {
+        List<List<BaselineEntry>> byReport = earlier.reports().stream()
+                .map(report -> ofEarlierReport(report, earlier))
                 .toList();
-        if (former instanceof EarlierReports.EachWrite && byReport.stream().anyMatch(List::isEmpty)) {
+        if (earlier instanceof EarlierReports.EachWrite && byReport.stream().anyMatch(List::isEmpty)) {
             return Stream.empty();
         }
         // Pruning gives a finding its own rule only if the last entry is not that of a job.
@@ -159,8 +159,8 @@ public final class Reclassified {
                 .sorted(Comparator.comparing(each -> each.owner().isOfFinding()));
     }
 
-    /** Returns the entries of a former report, if they accept it for all jobs that run the faulty code. */
-    private List<BaselineEntry> ofFormerReport(CallPaths.Write report, EarlierReports.Moved former) {
+    /** Returns the entries of a earlier report, if they accept it for all jobs that run the faulty code. */
+    private List<BaselineEntry> ofEarlierReport(CallPaths.Write report, EarlierReports.Moved earlier) {
         CallPaths.Place place = report.write();
         List<BaselineEntry> entries = place.at().identity().code().stream()
                 .flatMap(code ->
@@ -168,11 +168,11 @@ public final class Reclassified {
                 .filter(each -> isAlike(each.rule(), place.at().rule().id())
                         && (place.member().isEmpty() || isIn(each, place.member())))
                 // A write may still be reported for one caller, and have its result ignored by another.
-                .filter(each -> former instanceof EarlierReports.EachWrite || unused.applyAsInt(each) > 0)
+                .filter(each -> earlier instanceof EarlierReports.EachWrite || unused.applyAsInt(each) > 0)
                 .toList();
         Set<String> owners = entries.stream().map(each -> each.owner().job()).collect(Collectors.toSet());
         return owners.contains(Owner.ANY_CALLER)
-                        || (owners.contains(Owner.LISTED_JOBS) && owners.containsAll(former.jobs()))
+                        || (owners.contains(Owner.LISTED_JOBS) && owners.containsAll(earlier.jobs()))
                 ? entries
                 : List.of();
     }

@@ -43,21 +43,21 @@ public final class RecordedNames {
             return Stream.empty();
         }
         return EarlierFindings.of(at).stream()
-                .map(former -> EntryHashes.of(table(table), earlierHash(at, former)))
+                .map(earlier -> EntryHashes.of(table(table), earlierHash(at, earlier)))
                 .filter(fingerprints::contains);
     }
 
-    private static String earlierHash(Finding at, Finding former) {
-        String sql = former.identity().statement().orElseThrow().hash();
+    private static String earlierHash(Finding at, Finding earlier) {
+        String sql = earlier.identity().statement().orElseThrow().hash();
         CodeSummary code =
                 at.identity().code().filter(each -> !each.hash().isEmpty()).orElse(null);
         if (code == null) {
-            return StatementDigest.of(Stream.of(former.rule().id(), at.table().orElse(""), sql))
+            return StatementDigest.of(Stream.of(earlier.rule().id(), at.table().orElse(""), sql))
                     .hash();
         }
         Stream<String> parts =
                 Stream.concat(Stream.of(sql), code.computed().stream()).distinct();
-        return former.identity().statement().equals(at.identity().statement())
+        return earlier.identity().statement().equals(at.identity().statement())
                 ? code.hash()
                 : StatementDigest.of(parts).hash();
     }

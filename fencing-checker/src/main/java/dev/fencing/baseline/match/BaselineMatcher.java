@@ -7,8 +7,8 @@ import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.PathIdentity;
 import dev.fencing.baseline.SourceView;
+import dev.fencing.baseline.earlier.EarlierForms;
 import dev.fencing.baseline.earlier.LegacyMatcher;
-import dev.fencing.baseline.earlier.OlderForms;
 import dev.fencing.baseline.earlier.Reclassified;
 import dev.fencing.baseline.earlier.RecordedNames;
 import dev.fencing.baseline.match.Pairing.Pair;
@@ -64,7 +64,7 @@ public final class BaselineMatcher {
     /** The occurrences that an entry in an older form accepts, each with that entry. */
     private final Map<Occurrence.Id, Pair> inherited = new HashMap<>();
 
-    private final Set<Occurrence.Id> formers = new HashSet<>();
+    private final Set<Occurrence.Id> inEarlierForm = new HashSet<>();
 
     /** The entry that accepts each occurrence which now has another rule or place. */
     private final Map<Occurrence.Id, BaselineEntry> ofReclassified = new HashMap<>();
@@ -142,9 +142,9 @@ public final class BaselineMatcher {
     }
 
     private void inherit(Occurrence occurrence) {
-        OlderForms.of(occurrence)
-                .forEach(former -> pairing.entry(former).ifPresent(entry -> {
-                    formers.add(former.id());
+        EarlierForms.of(occurrence)
+                .forEach(earlier -> pairing.entry(earlier).ifPresent(entry -> {
+                    inEarlierForm.add(earlier.id());
                     inherited.merge(
                             occurrence.id(),
                             new Pair(occurrence, entry),
@@ -162,7 +162,7 @@ public final class BaselineMatcher {
 
     private Optional<BaselineEntry> entry(Occurrence occurrence) {
         return pairing.entry(occurrence)
-                .or(() -> OlderForms.of(occurrence)
+                .or(() -> EarlierForms.of(occurrence)
                         .flatMap(each -> pairing.entry(each).stream())
                         .findFirst())
                 .or(() -> Optional.ofNullable(ofReclassified.get(occurrence.id())));
@@ -225,7 +225,7 @@ public final class BaselineMatcher {
     /** Whether a remaining finding has the statement of an unused entry, whose owner may have been renamed. */
     public boolean mayHaveMoved(Finding finding) {
         return open(finding).stream()
-                .flatMap(each -> Stream.concat(Stream.of(each), OlderForms.of(each)))
+                .flatMap(each -> Stream.concat(Stream.of(each), EarlierForms.of(each)))
                 .flatMap(each -> pairing.entries(each.entry().identity()))
                 .anyMatch(each -> pairing.unused(each) > 0);
     }
@@ -277,7 +277,7 @@ public final class BaselineMatcher {
     /** Returns the entries in an older form, each with its version. */
     public Baseline old() {
         return new Baseline(Stream.concat(
-                                formerPairs().map(each -> each.entry().withCount(1)),
+                                earlierPairs().map(each -> each.entry().withCount(1)),
                                 superseded.stream().filter(each -> !each.isLegacy()))
                         .map(each -> each.withVersion(BaselineEntry.WITH_OWNERS))
                         .toList())
@@ -286,11 +286,12 @@ public final class BaselineMatcher {
 
     private Stream<Pair> currentPairs() {
         return pairing.pairs()
-                .filter(each -> !formers.contains(each.occurrence().id()));
+                .filter(each -> !inEarlierForm.contains(each.occurrence().id()));
     }
 
-    private Stream<Pair> formerPairs() {
-        return pairing.pairs().filter(each -> formers.contains(each.occurrence().id()));
+    private Stream<Pair> earlierPairs() {
+        return pairing.pairs()
+                .filter(each -> inEarlierForm.contains(each.occurrence().id()));
     }
 
     private boolean isHeld(BaselineEntry entry) {
@@ -323,7 +324,7 @@ public final class BaselineMatcher {
 
         entries.replaceAll((id, entry) -> entry.withMethods(List.copyOf(methods.getOrDefault(id, Set.of()))));
 
-        Stream<BaselineEntry> unconverted = formerPairs()
+        Stream<BaselineEntry> unconverted = earlierPairs()
                 .filter(each -> own.test(each.entry()) && keepsForm.test(each))
                 .map(Pair::today);
         Stream<BaselineEntry> unmatched = baseline.entries().stream()

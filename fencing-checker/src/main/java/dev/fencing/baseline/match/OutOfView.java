@@ -5,7 +5,7 @@ import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.baseline.EntityEntries;
 import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.SourceView;
-import dev.fencing.baseline.earlier.OlderForms;
+import dev.fencing.baseline.earlier.EarlierForms;
 import dev.fencing.rule.CallPaths;
 import dev.fencing.rule.CodeSummary;
 import dev.fencing.rule.Finding;
@@ -79,7 +79,7 @@ final class OutOfView {
 
     private Stream<BaselineEntry> ofEntity(Occurrence found) {
         String writer = found.inPlace().entry().owner().writer();
-        return Stream.concat(EntityEntries.possibleFingerprints(found), OlderForms.coarseFingerprint(found).stream())
+        return Stream.concat(EntityEntries.possibleFingerprints(found), EarlierForms.coarseFingerprint(found).stream())
                 .distinct()
                 .flatMap(fingerprint -> pairing.entries(BaselineEntry.Identity.ofJobs(fingerprint)))
                 .filter(each -> view.isOneModule()
@@ -112,7 +112,7 @@ final class OutOfView {
             return Stream.empty();
         }
         BaselineEntry own = found.entry();
-        String writer = found.former().orElse(found).entry().owner().writer();
+        String writer = found.earlier().orElse(found).entry().owner().writer();
         // Without the body of a setter, the attribute that it changes is unknown.
         boolean lacksAttribute = found.code()
                 .filter(code -> code.opaque() && !code.sql().isEmpty())

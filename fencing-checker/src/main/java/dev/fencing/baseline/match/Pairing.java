@@ -7,7 +7,7 @@ import dev.fencing.baseline.EntityEntries;
 import dev.fencing.baseline.Migrations;
 import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.SourceView;
-import dev.fencing.baseline.earlier.OlderForms;
+import dev.fencing.baseline.earlier.EarlierForms;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -124,7 +124,7 @@ public final class Pairing {
     }
 
     /**
-     * Pairs the occurrences that {@code open} selects, or else their former ones. The others only show which code
+     * Pairs the occurrences that {@code open} selects, or else their earlier ones. The others only show which code
      * exists.
      */
     void pair(List<Occurrence> all, Predicate<Occurrence> open) {
@@ -132,7 +132,7 @@ public final class Pairing {
         renamed.putAll(RenamedJobs.find(byJob, all, view));
         // A copy is new as long as its original exists, even if only other code runs the original now.
         Map<BaselineEntry.Write, Set<Occurrence.Position>> positions = all.stream()
-                .flatMap(each -> Stream.concat(Stream.of(each), each.former().stream()))
+                .flatMap(each -> Stream.concat(Stream.of(each), each.earlier().stream()))
                 .collect(Collectors.groupingBy(
                         each -> each.entry().write(), Collectors.mapping(Occurrence::position, Collectors.toSet())));
         Map<BaselineEntry, Boolean> areLost = new HashMap<>();
@@ -141,7 +141,7 @@ public final class Pairing {
                 each -> positions.getOrDefault(each.write(), Set.of()).size() < each.count()
                         && view.hasLostWrite(each));
         List<Function<Occurrence, Optional<Occurrence>>> forms =
-                List.of(Optional::of, Occurrence::former, OlderForms::coarse);
+                List.of(Optional::of, Occurrence::earlier, EarlierForms::coarse);
         List<Occurrence> wanted = all.stream().filter(open).toList();
         for (Function<Occurrence, Optional<Occurrence>> form : forms) {
             List<Occurrence> inForm = Occurrence.distinct(wanted.stream().flatMap(each -> form.apply(each).stream()));

@@ -5,7 +5,7 @@ import dev.fencing.baseline.BaselineEntry.Caller;
 import dev.fencing.baseline.EntryHashes;
 import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.SourceView;
-import dev.fencing.baseline.earlier.OlderForms;
+import dev.fencing.baseline.earlier.EarlierForms;
 import dev.fencing.rule.CallPaths;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,12 +33,12 @@ final class RenamedJobs {
         }
 
         static Job found(List<Occurrence> all) {
-            Stream<Occurrence> former = all.stream()
-                    .map(each -> each.former().orElse(each))
+            Stream<Occurrence> earlier = all.stream()
+                    .map(each -> each.earlier().orElse(each))
                     .filter(each -> each.entry().owner().isJob());
             Stream<Occurrence> coarse =
-                    all.stream().map(each -> OlderForms.coarse(each).orElse(each));
-            List<Map<String, Long>> writes = Stream.of(all.stream(), former, coarse)
+                    all.stream().map(each -> EarlierForms.coarse(each).orElse(each));
+            List<Map<String, Long>> writes = Stream.of(all.stream(), earlier, coarse)
                     .map(form -> count(Occurrence.distinct(form).stream().map(Occurrence::entry)))
                     .toList();
             return new Job(all.get(0).entry().caller(), all.get(0).entry(), writes);

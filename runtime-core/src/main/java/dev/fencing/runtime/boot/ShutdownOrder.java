@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -53,7 +54,9 @@ final class ShutdownOrder implements ApplicationListener<ContextClosedEvent> {
             return;
         }
         for (String keeper : singletons(LeaseKeeper.class::isInstance)) {
-            ListenerShutdown.whenStopped(context, JobAccess.runner(beans.getBean(keeper, LeaseKeeper.class))::stop);
+            // A test's mock has no runner.
+            Optional.ofNullable(JobAccess.runner(beans.getBean(keeper, LeaseKeeper.class)))
+                    .ifPresent(runner -> ListenerShutdown.whenStopped(context, runner::stop));
         }
         // Schedulers come first, so that a job's bean is not destroyed while a scheduler is still waiting for it.
         List<String> users = new ArrayList<>(singletons(ShutdownOrder::isScheduler));

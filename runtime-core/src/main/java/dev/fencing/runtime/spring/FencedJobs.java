@@ -12,6 +12,7 @@ import dev.fencing.runtime.internal.job.JobRunner;
 import dev.fencing.runtime.internal.job.JobSpec;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.function.Function;
 import org.springframework.transaction.annotation.Isolation;
 
 /**
@@ -31,13 +32,15 @@ import org.springframework.transaction.annotation.Isolation;
  */
 public final class FencedJobs {
 
-    private final JobRunner<Execution> runner;
-    private final JobSpec spec;
+    /** A test may have mocked it, so it is not asked before a job needs it. */
+    private final NamedLeases leases;
+
+    private final Function<JobSpec, JobSpec> options;
     private final FencedTransactions transactions;
 
-    private FencedJobs(JobRunner<Execution> runner, JobSpec spec, FencedTransactions transactions) {
-        this.runner = runner;
-        this.spec = spec;
+    private FencedJobs(NamedLeases leases, Function<JobSpec, JobSpec> options, FencedTransactions transactions) {
+        this.leases = leases;
+        this.options = options;
         this.transactions = transactions;
     }
 
@@ -48,7 +51,7 @@ public final class FencedJobs {
      * @param lease how long a name stays taken without a renewal
      */
     public static FencedJobs of(NamedLeases leases, FencedTransactions transactions, String worker, Duration lease) {
-        return new FencedJobs(JobAccess.runner(leases), JobAccess.spec(leases).by(worker, lease), transactions);
+        return new FencedJobs(leases, spec -> spec.by(worker, lease), transactions);
     }
 
     /**
@@ -56,7 +59,7 @@ public final class FencedJobs {
      * {@link #executeFencedIfFree} chooses its own.
      */
     public FencedJobs withIsolation(Isolation isolation) {
-        return new FencedJobs(runner, spec, transactions.withIsolation(isolation));
+        return new FencedJobs(leases, options, transactions.withIsolation(isolation));
     }
 
     /**
@@ -64,29 +67,29 @@ public final class FencedJobs {
      * {@link NamedLeases#withMinInterval}.
      */
     public FencedJobs withMinInterval(Duration interval) {
-        return new FencedJobs(runner, spec.withMinInterval(interval), transactions);
+        return new FencedJobs(leases.withMinInterval(interval), options, transactions);
     }
 
     /** Tells the listeners that a job exists, and returns a copy whose runs they receive under that job's name. */
     FencedJobs declare(String job) {
-        runner.announce(job);
-        return new FencedJobs(runner, spec.declaredAs(job, spec.owner()), transactions);
+        runner().announce(job);
+        return new FencedJobs(leases, options.andThen(spec -> spec.declaredAs(job, spec.owner())), transactions);
     }
 
     JobRunner<Execution> runner() {
-        return runner;
+        return JobAccess.runner(leases);
     }
 
     JobSpec spec() {
-        return spec;
+        return options.apply(JobAccess.spec(leases));
     }
 
     boolean isRunningHere(String name) {
-        return runner.isRunningHere(JobId.of(name));
+        return runner().isRunningHere(JobId.of(name));
     }
 
     FencedJobs withTimeout(int seconds) {
-        return new FencedJobs(runner, spec, transactions.withTimeout(seconds));
+        return new FencedJobs(leases, options, transactions.withTimeout(seconds));
     }
 
     /**
@@ -142,7 +145,7 @@ public final class FencedJobs {
 
     boolean isDone(String name) {
         try {
-            return runner.isDone(JobId.of(name));
+            return runner().isDone(JobId.of(name));
         } catch (SQLException e) {
             throw SpringFailures.translate(JobId.of(name), e);
         }
@@ -151,7 +154,7 @@ public final class FencedJobs {
     private <X extends Exception> boolean underLease(String name, Task<X> task) throws X {
         transactions.requireDatabase();
         try {
-            return runner.run(spec, name, task::run);
+            return runner().run(spec(), name, task::run);
         } catch (SQLException e) {
             throw SpringFailures.translate(JobId.of(name), e);
         } catch (RuntimeException e) {

@@ -84,22 +84,22 @@ public record EarlierPlaces(ProgramIndex module) {
     }
 
     /**
-     * Adds the jobs that the former entries must name, so that they accept no further job.
+     * Adds the jobs that the earlier entries must name, so that they accept no further job.
      *
      * @param jobs gives the paths from the jobs that run the finding's code, for a table
      */
     public static Finding withJobs(Finding finding, Function<String, List<CallPaths.Entry>> jobs) {
-        if (!(finding.identity().earlier().orElse(null) instanceof EarlierReports.Moved former)) {
+        if (!(finding.identity().earlier().orElse(null) instanceof EarlierReports.Moved earlier)) {
             return finding;
         }
-        Set<String> names = former.reports().stream()
+        Set<String> names = earlier.reports().stream()
                 .map(CallPaths.Write::table)
                 .distinct()
                 .flatMap(table -> jobs.apply(table).stream())
                 .flatMap(path -> path.jobs().stream())
                 .map(CallPaths.Job::name)
                 .collect(Collectors.toSet());
-        return finding.replacing(Optional.of(former.runBy(names)));
+        return finding.replacing(Optional.of(earlier.runBy(names)));
     }
 
     /** Whether the same fault was reported at other places. */

@@ -72,7 +72,7 @@ public record LeaseRow(
         return pause.isPresent() || worker.isOperators();
     }
 
-    /** Whether no run is known. The name may have been paused before its first run, or by release 0.5.0. */
+    /** Whether no run is known. The name may have been paused before its first run, or without a reserved row. */
     public boolean showsNoRun() {
         return state == State.ABSENT || (state == State.RELEASED && pause.isPresent() && worker.equals(NONE.worker));
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * <p>Workers of every release must obey a pause, so it takes over the name's own row: the status is pending, the due
  * time is in the future, the worker is the reason, and the lease is the former due time. A reserved row keeps the
  * former status and worker, and has the end of the pause as its lease. It has the same due time as the name's row. That
- * shows that both belong to the same pause, and makes a purge treat them alike. Release 0.5.0 wrote no reserved row.
+ * shows that both belong to the same pause, and makes a purge treat them alike. A stored pause may lack one.
  *
  * @param kept the reserved row
  * @param now the database's time

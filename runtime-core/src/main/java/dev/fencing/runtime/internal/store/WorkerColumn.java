@@ -160,7 +160,10 @@ public record WorkerColumn(
         return mark == Mark.STOPPED || isPaused();
     }
 
-    /** Whether a due time in the future stems from an earlier success. Release 0.2.0 set one as soon as a run began. */
+    /**
+     * Whether a due time in the future stems from an earlier success. A stored row may have one from the start of its
+     * run.
+     */
     boolean keepsInterval() {
         return attempt == EXTRA_ATTEMPT
                 || mark == Mark.STOPPED
@@ -207,7 +210,7 @@ public record WorkerColumn(
      * the tick is left out, and then the record of the run, which is then reported instead of being resumed.
      */
     public String text(int width) {
-        // Workers of release 0.4.0 resume any unfinished run, unless it has had five attempts.
+        // Stored rows mark an operator's action with the fifth attempt, and HAS_PAUSE looks for that.
         int shown = isOperators() ? 5 : attempt;
         String end = mark.text + (shown == 1 ? "" : " (attempt " + shown + ")");
         String claim = ticket.map(Ticket::text).orElse("");

@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Lists the occurrences that stood for one of today's in earlier releases. */
-public final class OlderForms {
+public final class EarlierForms {
 
-    private OlderForms() {}
+    private EarlierForms() {}
 
     /** Returns them, the oldest first. */
     public static Stream<Occurrence> of(Occurrence occurrence) {
-        return Stream.concat(occurrence.former().stream(), coarse(occurrence).stream());
+        return Stream.concat(occurrence.earlier().stream(), coarse(occurrence).stream());
     }
 
     /**
