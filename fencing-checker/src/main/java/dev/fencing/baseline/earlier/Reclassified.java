@@ -159,7 +159,7 @@ public final class Reclassified {
                 .sorted(Comparator.comparing(each -> each.owner().isOfFinding()));
     }
 
-    /** Returns the entries of a earlier report, if they accept it for all jobs that run the faulty code. */
+    /** Returns the entries of an earlier report, if they accept it for all jobs that run the faulty code. */
     private List<BaselineEntry> ofEarlierReport(CallPaths.Write report, EarlierReports.Moved earlier) {
         CallPaths.Place place = report.write();
         List<BaselineEntry> entries = place.at().identity().code().stream()
