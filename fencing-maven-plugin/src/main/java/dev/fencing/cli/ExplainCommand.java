@@ -17,7 +17,7 @@ final class ExplainCommand extends Subcommand {
     @Parameters(
             paramLabel = "PAGE",
             arity = "0..1",
-            description = "A rule such as UnfencedWrite, or a topic such as cli.")
+            description = "A rule such as UnfencedWrite, or a topic such as command-line.")
     Optional<String> page = Optional.empty();
 
     @Override

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @Mojo(name = "explain", threadSafe = true, requiresProject = false, aggregator = true)
 final class ExplainMojo extends AbstractMojo {
 
-    /** The page: a rule id such as {@code UnfencedWrite}, or a guide such as {@code claims}. */
+    /** The page: a rule id such as {@code UnfencedWrite}, or a guide such as {@code claim-tables}. */
     @Parameter(property = "page")
     private @Nullable String page;
 

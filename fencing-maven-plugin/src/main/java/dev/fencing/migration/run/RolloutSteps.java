@@ -21,7 +21,7 @@ final class RolloutSteps {
     static List<String> after(List<Changes> changes, FrontEnd frontEnd) {
         String mode = frontEnd.argument(Option.GUARD_MODE);
         String verify = frontEnd.verifyCommand();
-        String page = " See " + frontEnd.explainCommand("rolling-out");
+        String page = " See " + frontEnd.explainCommand("guards");
         boolean askedToEnforce =
                 changes.stream().anyMatch(each -> each.guards().requested().equals(Optional.of(GuardMode.ENFORCE)));
         List<String> steps = new ArrayList<>();
@@ -94,7 +94,7 @@ final class RolloutSteps {
         List<String> steps = new ArrayList<>(List.of(
                 "This drops the last guards. If you have only left out the option or the library that declares their tables, delete the new files."
                         + " Otherwise apply it before an instance without Fencing starts, unless the guards observe. Keep the lease table until no instance uses Fencing. See "
-                        + frontEnd.explainCommand("rolling-out")));
+                        + frontEnd.explainCommand("guards")));
         if (changes.stream().anyMatch(each -> List.of("mysql", "mariadb").contains(each.dialect()))) {
             steps.add(
                     "On MySQL and MariaDB, dropping triggers can fail concurrent transactions with a deadlock, so apply this when traffic is low.");
