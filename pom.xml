@@ -31,28 +31,31 @@
     </modules>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
+        <!-- For the libraries that applications load. Spring reads their class files, and that of Boot 3.2 refuses version 25. -->
+        <libraries.release>21</libraries.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
         <!-- Makes the archives reproducible. -->
         <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
 
         <!-- The checker -->
-        <error-prone.version>2.42.0</error-prone.version>
-        <asm.version>9.10.1</asm.version>
+        <error-prone.version>2.54.0</error-prone.version>
+        <asm.version>9.11.1</asm.version>
         <jsqlparser.version>5.4</jsqlparser.version>
-        <jackson.version>2.23.0</jackson.version>
+        <jackson.version>3.3.1</jackson.version>
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-        <woodstox.version>7.1.1</woodstox.version>
+        <woodstox.version>7.4.0</woodstox.version>
 
         <!-- The Maven plugin -->
-        <maven-api.version>3.8.8</maven-api.version>
-        <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
-        <javaparser.version>3.28.2</javaparser.version>
+        <maven-api.version>3.10.3</maven-api.version>
+        <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
+        <javaparser.version>3.29.0</javaparser.version>
         <java-sarif.version>2.0</java-sarif.version>
         <commons-io.version>2.22.0</commons-io.version>
         <commons-text.version>1.15.0</commons-text.version>
-        <plexus-utils.version>3.6.4</plexus-utils.version>
+        <!-- Version 4 lacks the XML classes of Maven's API. -->
+        <plexus-utils.version>3.8.0</plexus-utils.version>
         <jstachio.version>1.3.7</jstachio.version>
         <picocli.version>4.7.7</picocli.version>
 
@@ -68,16 +71,17 @@
 
         <!-- Our own build -->
         <jspecify.version>1.0.1</jspecify.version>
-        <nullaway.version>0.14.3</nullaway.version>
+        <nullaway.version>0.14.4</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <!-- Tests -->
-        <junit.version>5.14.4</junit.version>
+        <junit.version>6.1.3</junit.version>
         <assertj.version>3.27.7</assertj.version>
+        <!-- Version 1.10 prints a message of its authors into the output of the tests. -->
         <jqwik.version>1.9.3</jqwik.version>
-        <json-schema-validator.version>2.0.8</json-schema-validator.version>
+        <json-schema-validator.version>3.0.9</json-schema-validator.version>
         <jazzer.version>0.30.0</jazzer.version>
-        <slf4j.version>2.0.17</slf4j.version>
+        <slf4j.version>2.0.20</slf4j.version>
 
         <!-- The tests' JVMs have the same options as Maven's own; see CONTRIBUTING.md. -->
         <jvm.options>"@${maven.multiModuleProjectDirectory}/.mvn/jvm.config"</jvm.options>
@@ -223,7 +227,7 @@
                 <version>${java-sarif.version}</version>
             </dependency>
             <dependency>
-                <groupId>com.fasterxml.jackson</groupId>
+                <groupId>tools.jackson</groupId>
                 <artifactId>jackson-bom</artifactId>
                 <version>${jackson.version}</version>
                 <type>pom</type>
@@ -384,10 +388,10 @@
                         <configuration>
                             <rules>
                                 <requireMavenVersion>
-                                    <version>[3.8,)</version>
+                                    <version>[3.10,)</version>
                                 </requireMavenVersion>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,)</version>
                                 </requireJavaVersion>
                             </rules>
                         </configuration>
@@ -418,7 +422,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-enforcer-plugin</artifactId>
-                    <version>3.7.0</version>
+                    <version>3.8.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-resources-plugin</artifactId>
@@ -456,7 +460,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.6.1</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <argLine>${jvm.options} -Xms512m</argLine>
                         <groups>${test.groups}</groups>
@@ -480,7 +484,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-source-plugin</artifactId>
-                    <version>3.4.0</version>
+                    <version>3.5.0</version>
                     <executions>
                         <execution>
                             <id>sources</id>
@@ -494,7 +498,6 @@
                     <artifactId>maven-javadoc-plugin</artifactId>
                     <version>3.12.0</version>
                     <configuration>
-                        <release>17</release>
                         <quiet>true</quiet>
                         <!-- Error Prone checks the comments. -->
                         <doclint>none</doclint>
@@ -541,7 +544,7 @@
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>flatten-maven-plugin</artifactId>
-                    <version>1.7.3</version>
+                    <version>1.10.2</version>
                     <configuration>
                         <flattenMode>oss</flattenMode>
                         <outputDirectory>${project.build.directory}</outputDirectory>
@@ -550,7 +553,7 @@
                 <plugin>
                     <groupId>com.diffplug.spotless</groupId>
                     <artifactId>spotless-maven-plugin</artifactId>
-                    <version>3.11.0</version>
+                    <version>3.12.0</version>
                     <configuration>
                         <lineEndings>UNIX</lineEndings>
                         <java>
@@ -577,7 +580,9 @@
             <!-- CI's checks of the code: Error Prone, NullAway, warnings as errors, the format and the Javadoc. -->
             <id>lint</id>
             <properties>
-                <javac.error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.fencing ${javac.fencing}</javac.error-prone>
+                <!-- These ask for Guava's collections, SQL templates without names, test programs in Google's format, and switches that throw on null. -->
+                <javac.unwanted>-Xep:MixedMutabilityReturnType:OFF -Xep:InlineFormatString:OFF -Xep:MisformattedTestData:OFF -Xep:IfChainToSwitch:OFF</javac.unwanted>
+                <javac.error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* ${javac.unwanted} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.fencing ${javac.fencing}</javac.error-prone>
                 <javac.warnings>-Werror</javac.warnings>
                 <maven.javadoc.skip>false</maven.javadoc.skip>
             </properties>

@@ -15,6 +15,10 @@
     <name>Fencing annotations</name>
     <description>Declares fenced tables, the methods that may write them, and where the token comes from.</description>
 
+    <properties>
+        <maven.compiler.release>${libraries.release}</maven.compiler.release>
+    </properties>
+
     <build>
         <plugins>
             <plugin>

@@ -18,8 +18,8 @@
     <properties>
         <!-- The checks use javac's internal packages, which the release option does not allow. -->
         <maven.compiler.release/>
-        <maven.compiler.source>17</maven.compiler.source>
-        <maven.compiler.target>17</maven.compiler.target>
+        <maven.compiler.source>25</maven.compiler.source>
+        <maven.compiler.target>25</maven.compiler.target>
 
         <test.skip>${skipTests}</test.skip>
         <!-- The duration of each fuzz test. -->
@@ -44,7 +44,7 @@
             <optional>true</optional>
         </dependency>
         <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
+            <groupId>tools.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
             <optional>true</optional>
         </dependency>
@@ -155,7 +155,7 @@
                                     <includes>
                                         <include>dev.fencing:fencing-annotations:*:*:compile</include>
                                         <include>org.ow2.asm:*:*:*:compile</include>
-                                        <include>com.fasterxml.jackson.core:jackson-core:*:*:compile</include>
+                                        <include>tools.jackson.core:jackson-core:*:*:compile</include>
                                         <include>com.fasterxml.woodstox:woodstox-core:*:*:compile</include>
                                         <include>org.codehaus.woodstox:stax2-api:*:*:compile</include>
                                         <include>org.snakeyaml:snakeyaml-engine:*:*:compile</include>
@@ -190,7 +190,7 @@
                         <includes>
                             <include>com.github.jsqlparser:jsqlparser</include>
                             <include>org.ow2.asm:*</include>
-                            <include>com.fasterxml.jackson.core:jackson-core</include>
+                            <include>tools.jackson.core:jackson-core</include>
                             <include>com.fasterxml.woodstox:woodstox-core</include>
                             <include>org.codehaus.woodstox:stax2-api</include>
                             <include>org.snakeyaml:snakeyaml-engine</include>
@@ -210,9 +210,9 @@
                             </includes>
                         </filter>
                         <filter>
-                            <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+                            <artifact>tools.jackson.core:jackson-core</artifact>
                             <includes>
-                                <include>com/**</include>
+                                <include>tools/**</include>
                                 <include>META-INF/*LICENSE</include>
                                 <include>META-INF/NOTICE</include>
                             </includes>
@@ -258,7 +258,7 @@
                             <shadedPattern>shaded.fencing.asm</shadedPattern>
                         </relocation>
                         <relocation>
-                            <pattern>com.fasterxml.jackson.core</pattern>
+                            <pattern>tools.jackson.core</pattern>
                             <shadedPattern>shaded.fencing.jackson</shadedPattern>
                         </relocation>
                         <relocation>
@@ -283,6 +283,7 @@
                 <artifactId>maven-javadoc-plugin</artifactId>
                 <configuration>
                     <skip>${internal.javadoc.skip}</skip>
+                    <release>${maven.compiler.source}</release>
                     <!-- This module has no Java API. Users see only its rule ids and flags. -->
                     <sourceFileIncludes>
                         <include>dev/fencing/rule/Rule.java</include>

@@ -15,6 +15,10 @@
     <name>Fencing takeover test</name>
     <description>A test that pauses a real worker, lets another take its job, and shows any stale write.</description>
 
+    <properties>
+        <maven.compiler.release>${libraries.release}</maven.compiler.release>
+    </properties>
+
     <dependencies>
         <!-- Only for @EnableTakeover. It does not reach a user's class path. -->
         <dependency>

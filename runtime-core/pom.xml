@@ -16,6 +16,7 @@
     <description>Job claims, leases, fencing tokens and fenced writes on plain JDBC.</description>
 
     <properties>
+        <maven.compiler.release>${libraries.release}</maven.compiler.release>
         <!-- Skips only this module's tests, in a build of the modules that need it. -->
         <runtime.skipTests>${skipTests}</runtime.skipTests>
     </properties>

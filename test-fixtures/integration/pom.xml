@@ -158,19 +158,6 @@
                 </exclusion>
             </exclusions>
         </dependency>
-        <dependency>
-            <groupId>dev.fencing</groupId>
-            <artifactId>fencing-test-compilers-newest</artifactId>
-            <version>${project.version}</version>
-            <type>pom</type>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
 
         <!-- A processor that replaces javac's file manager -->
         <dependency>
@@ -445,7 +432,7 @@
                                     <version>${asm.version}</version>
                                 </path>
                                 <path>
-                                    <groupId>com.fasterxml.jackson.core</groupId>
+                                    <groupId>tools.jackson.core</groupId>
                                     <artifactId>jackson-core</artifactId>
                                     <version>${jackson.version}</version>
                                 </path>

@@ -9,7 +9,7 @@
     <version>1.0</version>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <fencing.version>0.16.0</fencing.version>
     </properties>
@@ -48,7 +48,7 @@
                         <path>
                             <groupId>com.google.errorprone</groupId>
                             <artifactId>error_prone_core</artifactId>
-                            <version>2.42.0</version>
+                            <version>2.54.0</version>
                         </path>
                         <path>
                             <groupId>dev.fencing</groupId>

@@ -15,11 +15,11 @@
     </modules>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <fencing.version>0.16.0</fencing.version>
         <fencing.failOn>warning</fencing.failOn>
-        <spring-boot.version>4.2.0</spring-boot.version>
+        <spring-boot.version>4.2.1</spring-boot.version>
         <flyway.starter>spring-boot-starter-flyway</flyway.starter>
         <flyway.database>flyway-database-postgresql</flyway.database>
     </properties>
@@ -81,7 +81,7 @@
                         <path>
                             <groupId>com.google.errorprone</groupId>
                             <artifactId>error_prone_core</artifactId>
-                            <version>2.42.0</version>
+                            <version>2.54.0</version>
                         </path>
                         <path>
                             <groupId>dev.fencing</groupId>
@@ -111,7 +111,7 @@
 
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.7.0</version>
             </plugin>
         </plugins>
     </build>
@@ -130,6 +130,7 @@
             <id>boot3.2</id>
             <properties>
                 <spring-boot.version>3.2.12</spring-boot.version>
+                <maven.compiler.release>21</maven.compiler.release>
                 <flyway.starter>spring-boot-starter-jdbc</flyway.starter>
                 <flyway.database>flyway-core</flyway.database>
             </properties>

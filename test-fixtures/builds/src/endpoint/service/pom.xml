@@ -9,12 +9,13 @@
     <version>1</version>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <!-- Boot 3.2 refuses class files of version 25. -->
+        <maven.compiler.release>21</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <argLine>@sample.jvm@</argLine>
         <failIfNoTests>true</failIfNoTests>
-        <boot.version>4.2.0</boot.version>
+        <boot.version>4.2.1</boot.version>
     </properties>
 
     <dependencyManagement>
@@ -86,7 +87,7 @@
             </plugin>
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.7.0</version>
             </plugin>
         </plugins>
     </build>

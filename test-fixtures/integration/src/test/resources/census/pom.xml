@@ -35,7 +35,7 @@
         <module>unmodelled</module>
     </modules>
     <properties>
-        <boot.version>4.2.0</boot.version>
+        <boot.version>4.2.1</boot.version>
         <jooq.version>3.19.40</jooq.version>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     </properties>

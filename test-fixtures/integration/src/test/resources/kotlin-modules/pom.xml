@@ -15,7 +15,7 @@
     <dependency><groupId>dev.fencing</groupId><artifactId>fencing-annotations</artifactId><version>${fencingVersion}</version></dependency>
     <dependency><groupId>dev.fencing</groupId><artifactId>fencing-runtime-core</artifactId><version>${fencingVersion}</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>3.5.16</version></dependency>
-    <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.2.21</version></dependency>
+    <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.4.21</version></dependency>
     <dependency><groupId>org.jetbrains.kotlinx</groupId><artifactId>kotlinx-coroutines-core-jvm</artifactId><version>1.8.1</version></dependency>
   </dependencies>
   <build>
@@ -25,14 +25,14 @@
         <plugin>
           <groupId>org.jetbrains.kotlin</groupId>
           <artifactId>kotlin-maven-plugin</artifactId>
-          <version>2.2.21</version>
+          <version>2.4.21</version>
           <configuration>
             <compilerPlugins><plugin>spring</plugin></compilerPlugins>
             <sourceDirs><dir>src/main/kotlin</dir></sourceDirs>
           </configuration>
           <executions><execution><phase>process-sources</phase><goals><goal>compile</goal></goals></execution></executions>
           <dependencies>
-            <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-maven-allopen</artifactId><version>2.2.21</version></dependency>
+            <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-maven-allopen</artifactId><version>2.4.21</version></dependency>
           </dependencies>
         </plugin>
       </plugins>

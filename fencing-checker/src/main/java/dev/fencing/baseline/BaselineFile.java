@@ -1,6 +1,5 @@
 package dev.fencing.baseline;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.sql.StatementDigest;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** The format of {@code fencing-baseline.json}: one line for each entry, in an order that lets git merge them. */
 public final class BaselineFile {
@@ -166,6 +166,6 @@ public final class BaselineFile {
     private static String quoted(String text) {
         // A shortened text may end with half of a surrogate pair, which UTF-8 cannot encode.
         String whole = text.replaceAll("\\p{Cs}", "\uFFFD");
-        return '"' + String.valueOf(JsonStringEncoder.getInstance().quoteAsString(whole)) + '"';
+        return '"' + String.valueOf(JsonStringEncoder.getInstance().quoteAsCharArray(whole)) + '"';
     }
 }

@@ -1,16 +1,6 @@
 package dev.fencing.baseline;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.fencing.baseline.BaselineEntry.Owner;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** Reads the entries of a baseline of any version from its JSON. */
 final class BaselineJson {
@@ -46,21 +45,19 @@ final class BaselineJson {
                 .replaceAll(found -> found.group(1) == null ? "$0" : "},")
                 .getBytes(StandardCharsets.UTF_8);
         // The version decides how entries are read, and a JSON formatter may have sorted it after them.
-        try (JsonParser first = JSON.createParser(bytes);
-                JsonParser second = JSON.createParser(bytes)) {
+        try (JsonParser first = JSON.createParser(ObjectReadContext.empty(), bytes);
+                JsonParser second = JSON.createParser(ObjectReadContext.empty(), bytes)) {
             return new BaselineJson(second).findings(new BaselineJson(first).fileVersion());
-        } catch (JsonProcessingException malformed) {
-            JsonLocation at = malformed.getLocation();
+        } catch (JacksonException malformed) {
+            TokenStreamLocation at = malformed.getLocation();
             throw new IllegalArgumentException(
                     malformed.getOriginalMessage().replaceFirst(PARSER_DETAILS, "")
                             + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()),
                     malformed);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
-    private int fileVersion() throws IOException {
+    private int fileVersion() {
         int version = 0;
         boolean hasFindings = false;
         json.nextToken();
@@ -73,15 +70,15 @@ final class BaselineJson {
             json.skipChildren();
         }
         if (version == 0 || !hasFindings) {
-            throw new JsonParseException(json, "expected \"version\" and \"findings\"");
+            throw new StreamReadException(json, "expected \"version\" and \"findings\"");
         }
         if (json.nextToken() != null) {
-            throw new JsonParseException(json, "expected the end of the file");
+            throw new StreamReadException(json, "expected the end of the file");
         }
         return version;
     }
 
-    private List<BaselineEntry> findings(int fileVersion) throws IOException {
+    private List<BaselineEntry> findings(int fileVersion) {
         json.nextToken();
         while (nextMember() && !json.currentName().equals("findings")) {
             json.skipChildren();
@@ -94,7 +91,7 @@ final class BaselineJson {
         return entries;
     }
 
-    private BaselineEntry entry(int fileVersion) throws IOException {
+    private BaselineEntry entry(int fileVersion) {
         Map<String, String> strings = new HashMap<>();
         List<String> methods = List.of();
         int count = 1;
@@ -130,17 +127,17 @@ final class BaselineJson {
                                 methods));
     }
 
-    private String required(Map<String, String> strings, String name) throws IOException {
+    private String required(Map<String, String> strings, String name) {
         if (!strings.containsKey(name)) {
-            throw new JsonParseException(json, "an entry has no \"" + name + "\"");
+            throw new StreamReadException(json, "an entry has no \"" + name + "\"");
         }
         return Objects.requireNonNull(strings.get(name));
     }
 
-    private int version() throws IOException {
+    private int version() {
         int version = count();
         if (version < 1 || version > BaselineEntry.CURRENT) {
-            throw new JsonParseException(
+            throw new StreamReadException(
                     json,
                     "unsupported version " + version + " (upgrade Fencing to read versions above "
                             + BaselineEntry.CURRENT + ")");
@@ -148,14 +145,14 @@ final class BaselineJson {
         return version;
     }
 
-    private int count() throws IOException {
+    private int count() {
         if (!json.hasToken(JsonToken.VALUE_NUMBER_INT) || json.getIntValue() < 0) {
-            throw new JsonParseException(json, "expected a whole number");
+            throw new StreamReadException(json, "expected a whole number");
         }
         return json.getIntValue();
     }
 
-    private List<String> strings() throws IOException {
+    private List<String> strings() {
         expect(JsonToken.START_ARRAY, "a list");
         List<String> strings = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -164,19 +161,19 @@ final class BaselineJson {
         return List.copyOf(strings);
     }
 
-    private String string() throws IOException {
+    private String string() {
         expect(JsonToken.VALUE_STRING, "a string");
-        return json.getText();
+        return json.getString();
     }
 
     /** Moves to the value of the object's next member. Returns false at the object's end. */
-    private boolean nextMember() throws IOException {
-        return json.nextToken() == JsonToken.FIELD_NAME && json.nextToken() != null;
+    private boolean nextMember() {
+        return json.nextToken() == JsonToken.PROPERTY_NAME && json.nextToken() != null;
     }
 
-    private void expect(JsonToken token, String name) throws IOException {
+    private void expect(JsonToken token, String name) {
         if (!json.hasToken(token)) {
-            throw new JsonParseException(json, "expected " + name);
+            throw new StreamReadException(json, "expected " + name);
         }
     }
 }

@@ -271,7 +271,7 @@ public final class JavaChecker {
         if (assumptions == null) {
             for (SourceFile each : program.module().files()) {
                 try {
-                    var unused = check.apply(each);
+                    var _ = check.apply(each);
                 } catch (RuntimeException | StackOverflowError e) {
                     // It is thrown again when this file is checked.
                 }

@@ -60,8 +60,7 @@ final class DeclarationTrees {
 
     private SourceFile.Import imported(ImportTree each) {
         String name = statements.name(each.getQualifiedIdentifier());
-        // ImportTree.isModule() does not exist in the oldest supported compiler, where all imports are of one class.
-        if (!(each instanceof JCTree.JCImport)) {
+        if (each.isModule()) {
             return SourceFile.Import.ofModule(name);
         }
         boolean onDemand = name.endsWith(".*");

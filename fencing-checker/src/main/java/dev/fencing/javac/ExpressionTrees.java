@@ -9,6 +9,9 @@ import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.CaseTree;
 import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.ConditionalExpressionTree;
+import com.sun.source.tree.ConstantCaseLabelTree;
+import com.sun.source.tree.DeconstructionPatternTree;
+import com.sun.source.tree.DefaultCaseLabelTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.InstanceOfTree;
@@ -20,12 +23,11 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
-import com.sun.source.tree.StatementTree;
+import com.sun.source.tree.PatternCaseLabelTree;
 import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.UnaryTree;
-import com.sun.source.util.TreeScanner;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
@@ -39,6 +41,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,46 +162,32 @@ final class ExpressionTrees {
 
     /** Returns the constants, patterns and guard of a case; none for the default case. */
     List<Expression> labels(CaseTree clause) {
-        List<Tree> labels = children(clause).stream()
-                .filter(each -> !(each instanceof StatementTree) && !each.equals(clause.getBody()))
+        if (clause.getLabels().stream().anyMatch(DefaultCaseLabelTree.class::isInstance)) {
+            return List.of();
+        }
+        return Stream.<Tree>concat(clause.getLabels().stream(), Stream.ofNullable(clause.getGuard()))
+                .map(this::pattern)
                 .toList();
-        return labels.stream().anyMatch(each -> each.getKind().name().equals("DEFAULT_CASE_LABEL"))
-                ? List.of()
-                : labels.stream().map(this::pattern).toList();
     }
 
-    /** Goes by the names of tree kinds, because the interfaces for these trees are newer than Java 17. */
     private Expression pattern(Tree tree) {
-        if (tree instanceof BindingPatternTree binding) {
-            return new Expression.TypePattern(
-                    positions.span(tree),
-                    statements.type(binding.getVariable().getType()),
-                    binding.getVariable().getName().toString(),
-                    List.of());
-        }
-        String kind = tree.getKind().name();
-        if (kind.equals("DECONSTRUCTION_PATTERN")) {
-            List<Tree> parts = children(tree);
-            return new Expression.TypePattern(
-                    positions.span(tree),
-                    statements.type(parts.get(0)),
-                    "",
-                    parts.stream().skip(1).map(this::pattern).toList());
-        }
-        return kind.endsWith("_CASE_LABEL") ? pattern(children(tree).get(0)) : expression(tree);
-    }
-
-    private static List<Tree> children(Tree tree) {
-        List<Tree> children = new ArrayList<>();
-        tree.accept(
-                new TreeScanner<Boolean, Boolean>() {
-                    @Override
-                    public Boolean scan(@Nullable Tree child, Boolean unused) {
-                        return child != null && children.add(child);
-                    }
-                },
-                true);
-        return children;
+        return switch (tree) {
+            case BindingPatternTree binding ->
+                new Expression.TypePattern(
+                        positions.span(tree),
+                        statements.type(binding.getVariable().getType()),
+                        binding.getVariable().getName().toString(),
+                        List.of());
+            case DeconstructionPatternTree record ->
+                new Expression.TypePattern(
+                        positions.span(tree),
+                        statements.type(record.getDeconstructor()),
+                        "",
+                        record.getNestedPatterns().stream().map(this::pattern).toList());
+            case PatternCaseLabelTree label -> pattern(label.getPattern());
+            case ConstantCaseLabelTree label -> expression(label.getConstantExpression());
+            default -> expression(tree);
+        };
     }
 
     private Expression literal(LiteralTree literal, Span span) {

@@ -2,6 +2,8 @@ package dev.fencing.javac;
 
 import com.google.common.collect.ImmutableRangeSet;
 import com.google.errorprone.BugPattern.SeverityLevel;
+import com.google.errorprone.ErrorProneOptions.SeverityOverride.BulkOverride;
+import com.google.errorprone.ErrorProneOptions.SeverityOverride.CheckSeverity;
 import com.google.errorprone.VisitorState;
 import com.google.errorprone.bugpatterns.BugChecker;
 import com.google.errorprone.bugpatterns.BugChecker.CompilationUnitTreeMatcher;
@@ -91,10 +93,13 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
             return false;
         }
         try {
-            return !state.errorProneOptions().getSeverityMap().containsKey(rule.id())
-                    && !state.errorProneOptions().isEnableAllChecksAsWarnings();
-        } catch (NoSuchMethodError newer) {
-            // Error Prone 2.54 has neither method, so read the arguments of its plugin.
+            // Unlike the plugin's arguments, these are also there if a tool embeds Error Prone.
+            return state.errorProneOptions().severityOverrides().stream()
+                    .noneMatch(each -> each.equals(BulkOverride.ALL_DISABLED_CHECKS_AS_WARNINGS)
+                            || (each instanceof CheckSeverity check
+                                    && check.checkName().equals(rule.id())));
+        } catch (NoSuchMethodError older) {
+            // Error Prone 2.42 lacks that method.
             return ConfiguredChecks.of(state).arguments().stream()
                     .noneMatch(word -> word.equals("-XepAllDisabledChecksAsWarnings")
                             || (word + ":").startsWith("-Xep:" + rule.id() + ":"));

@@ -13,7 +13,7 @@ import org.gradle.util.GradleVersion;
 /** The plugin {@code dev.fencing}. It is applied to the root project, and its tasks cover the whole build. */
 public final class FencingPlugin implements Plugin<Project> {
 
-    private static final String OLDEST_GRADLE = "8.4";
+    private static final String OLDEST_GRADLE = "9.1";
 
     /** Creates the plugin. */
     public FencingPlugin() {}

@@ -103,7 +103,7 @@ public final class BuildRun {
      */
     public static List<CheckedModule> withoutBaseline(List<ModuleConfig> modules, Consumer<String> progress) {
         BuildRun run = new BuildRun(true);
-        run.check(modules, progress, unused -> {});
+        run.check(modules, progress, _ -> {});
         for (ConfigurationException wrong : run.failures.values()) {
             throw wrong;
         }

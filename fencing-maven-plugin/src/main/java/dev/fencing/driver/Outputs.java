@@ -64,7 +64,7 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit, SarifReport.O
             Files.createDirectories(folder);
             // Files.createTempFile would make the result unreadable to other users, such as a CI uploader.
             Path draft = folder.resolve("fencing-" + ProcessHandle.current().pid() + "-"
-                    + Thread.currentThread().getId() + ".tmp");
+                    + Thread.currentThread().threadId() + ".tmp");
             try {
                 Files.writeString(draft, text);
                 Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);

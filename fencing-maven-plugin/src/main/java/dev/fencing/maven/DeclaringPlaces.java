@@ -5,7 +5,6 @@ import dev.fencing.driver.TableIndexes;
 import dev.fencing.guard.run.Dependencies;
 import dev.fencing.sql.dialect.Drivers;
 import dev.fencing.table.Declarations;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -67,9 +66,9 @@ record DeclaringPlaces(
                 result.getResolvedDependencies().stream()
                         .filter(each -> own || isTransitive(each))
                         .map(Dependency::getArtifact)
-                        .filter(each -> each.getFile() != null
+                        .filter(each -> each.getPath() != null
                                 && !modules.contains(each.getGroupId() + ":" + each.getArtifactId()))
-                        .forEach(each -> libraries.add(each.getFile().toPath()));
+                        .forEach(each -> libraries.add(each.getPath()));
             }
         }
         // The production driver may be in a profile that this build has not activated.
@@ -115,8 +114,7 @@ record DeclaringPlaces(
         return project.getFile() == null
                 ? List.of()
                 : resolve(project).getResolvedDependencies().stream()
-                        .flatMap(each -> Stream.ofNullable(each.getArtifact().getFile()))
-                        .map(File::toPath)
+                        .flatMap(each -> Stream.ofNullable(each.getArtifact().getPath()))
                         .toList();
     }
 

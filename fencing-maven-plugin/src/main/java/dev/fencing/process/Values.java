@@ -74,44 +74,44 @@ final class Values {
     }
 
     private static void write(Object value, DataOutputStream out) throws IOException, ReflectiveOperationException {
-        if (value instanceof String text) {
-            writeText(Kind.STRING, text, out);
-        } else if (value instanceof Integer number) {
-            out.write(KINDS.indexOf(Kind.INTEGER));
-            out.writeInt(number);
-        } else if (value instanceof Long) {
-            writeText(Kind.LONG, value.toString(), out);
-        } else if (value instanceof Boolean) {
-            writeText(Kind.BOOLEAN, value.toString(), out);
-        } else if (value instanceof Enum<?> constant) {
-            writeText(Kind.ENUM, constant.getDeclaringClass().getName(), out);
-            write(constant.name(), out);
-        } else if (value instanceof Record) {
-            writeText(Kind.RECORD, value.getClass().getName(), out);
-            for (Method accessor : recordType(value.getClass().getName()).accessors()) {
-                write(accessor.invoke(value), out);
+        switch (value) {
+            case String text -> writeText(Kind.STRING, text, out);
+            case Integer number -> {
+                out.write(KINDS.indexOf(Kind.INTEGER));
+                out.writeInt(number);
             }
-        } else if (value instanceof Collection<?> all) {
-            writeAll(all instanceof Set ? Kind.SET : Kind.LIST, all, out);
-        } else if (value instanceof Map<?, ?> map) {
-            writeAll(Kind.MAP, map.keySet(), out);
-            for (Object each : map.values()) {
-                write(each, out);
+            case Long _ -> writeText(Kind.LONG, value.toString(), out);
+            case Boolean _ -> writeText(Kind.BOOLEAN, value.toString(), out);
+            case Enum<?> constant -> {
+                writeText(Kind.ENUM, constant.getDeclaringClass().getName(), out);
+                write(constant.name(), out);
             }
-        } else if (value instanceof Optional<?> optional) {
-            writeAll(Kind.OPTIONAL, optional.stream().toList(), out);
-        } else if (value instanceof OptionalInt optional) {
-            writeAll(Kind.OPTIONAL_INT, optional.stream().boxed().toList(), out);
-        } else if (value instanceof Path path) {
-            // Unlike its text, the URI keeps a file name that the locale cannot represent.
-            writeText(Kind.PATH, path.toUri().toString(), out);
-        } else if (value instanceof Pattern pattern) {
-            writeText(Kind.PATTERN, pattern.pattern(), out);
-            out.writeInt(pattern.flags());
-        } else if (value instanceof Declarations tables) {
-            writeText(Kind.DECLARATIONS, TableIndex.write(tables), out);
-        } else {
-            throw new IllegalArgumentException("Not a plain value: " + value.getClass());
+            case Record _ -> {
+                writeText(Kind.RECORD, value.getClass().getName(), out);
+                for (Method accessor : recordType(value.getClass().getName()).accessors()) {
+                    write(accessor.invoke(value), out);
+                }
+            }
+            case Collection<?> all -> writeAll(all instanceof Set ? Kind.SET : Kind.LIST, all, out);
+            case Map<?, ?> map -> {
+                writeAll(Kind.MAP, map.keySet(), out);
+                for (Object each : map.values()) {
+                    write(each, out);
+                }
+            }
+            case Optional<?> optional ->
+                writeAll(Kind.OPTIONAL, optional.stream().toList(), out);
+            case OptionalInt optional ->
+                writeAll(Kind.OPTIONAL_INT, optional.stream().boxed().toList(), out);
+            case Path path ->
+                // Unlike its text, the URI keeps a file name that the locale cannot represent.
+                writeText(Kind.PATH, path.toUri().toString(), out);
+            case Pattern pattern -> {
+                writeText(Kind.PATTERN, pattern.pattern(), out);
+                out.writeInt(pattern.flags());
+            }
+            case Declarations tables -> writeText(Kind.DECLARATIONS, TableIndex.write(tables), out);
+            default -> throw new IllegalArgumentException("Not a plain value: " + value.getClass());
         }
     }
 

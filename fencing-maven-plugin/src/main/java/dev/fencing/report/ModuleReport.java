@@ -1,6 +1,5 @@
 package dev.fencing.report;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.fencing.rule.JobStep;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One module's part of a build report. It is plain data without source texts, so a large build can keep all of them.

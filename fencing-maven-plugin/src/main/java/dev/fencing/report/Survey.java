@@ -291,7 +291,7 @@ public record Survey(
             List<Use> uses = job.found().tables().stream()
                     .map(each -> new Use(each, tables.apply(each.table()), writers.getOrDefault(each.table(), 1L) - 1))
                     .sorted(Comparator.comparing((Use use) -> use.written().form())
-                            .thenComparing(use -> use.written().calls().size()))
+                            .thenComparingInt(use -> use.written().calls().size()))
                     .toList();
             Optional<SurveyedJobTable> claimed = sure.stream()
                     .filter(table -> isWorker(job.found(), table))
@@ -303,9 +303,9 @@ public record Survey(
                 .thenComparing(each -> each.fault().orElse(Verdict.NONE))
                 .thenComparing(each -> each.uses().isEmpty())
                 .thenComparing(each -> each.riskiest().orElse(Form.INSERTS))
-                .thenComparing(Comparator.comparing(Entry::shared)
-                        .thenComparing(each -> each.uses().size())
-                        .thenComparing(each -> each.job().effects().size())
+                .thenComparing(Comparator.comparingLong(Entry::shared)
+                        .thenComparingInt(each -> each.uses().size())
+                        .thenComparingInt(each -> each.job().effects().size())
                         .reversed())
                 .thenComparing(Entry::place));
         return new Survey(

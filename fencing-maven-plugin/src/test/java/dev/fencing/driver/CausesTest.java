@@ -2,8 +2,6 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.fencing.report.HtmlReport;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
@@ -15,6 +13,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Paths that one change settles share a finding, which has all of them as its evidence. */
 final class CausesTest extends CheckedFolder {
@@ -126,7 +126,7 @@ final class CausesTest extends CheckedFolder {
         assertThat(steps.at("/5/location/physicalLocation/region/startLine").asInt())
                 .isEqualTo(6);
         assertThat(steps.at("/11/location/physicalLocation/artifactLocation/uri")
-                        .asText())
+                        .asString())
                 .isEqualTo("src/Store.java");
         assertThat(HtmlReport.of(report, "depot")).contains("<code>Nightly.m4</code>", "src/Nightly.java:6");
     }

@@ -122,7 +122,7 @@ class ConfigurationErrorsTest extends CheckedFolder {
     void aBaselinePastTheLimitsMustBeRegenerated() throws IOException {
         write("db/repair.sql", STALE);
         write("fencing-baseline.json", "{\"findings\":" + "[".repeat(100_000));
-        assertOneSentence(config(), "nesting depth (1001) exceeds the maximum allowed (1000). Restore the file");
+        assertOneSentence(config(), "nesting depth (501) exceeds the maximum allowed (500). Restore the file");
 
         Files.write(folder.resolve("fencing-baseline.json"), new byte[] {(byte) 0xff, (byte) 0xfe});
         assertOneSentence(config(), "is not UTF-8 text. Restore the file");

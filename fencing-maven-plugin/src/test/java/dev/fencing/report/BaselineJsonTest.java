@@ -3,8 +3,6 @@ package dev.fencing.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
@@ -15,6 +13,8 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the JSON of a baseline, also as merges and formatters leave it. */
 class BaselineJsonTest {
@@ -25,7 +25,7 @@ class BaselineJsonTest {
 
         JsonNode tree = new JsonMapper().readTree(BaselineFile.write(baseline));
 
-        assertThat(tree.at("/findings/0/text").asText()).isEqualTo(text);
+        assertThat(tree.at("/findings/0/text").asString()).isEqualTo(text);
         assertThat(BaselineFile.read(tree.toString())).isEqualTo(baseline);
     }
 

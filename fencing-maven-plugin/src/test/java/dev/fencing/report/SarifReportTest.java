@@ -2,8 +2,6 @@ package dev.fencing.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -23,6 +21,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @Tag("slow")
 class SarifReportTest {
@@ -35,17 +35,17 @@ class SarifReportTest {
 
         JsonNode run = sarif.at("/runs/0");
         JsonNode result = run.at("/results/0");
-        assertThat(sarif.at("/version").asText()).isEqualTo("2.1.0");
-        assertThat(run.at("/columnKind").asText()).isEqualTo("utf16CodeUnits");
-        assertThat(result.at("/ruleId").asText()).isEqualTo("MissingEpochPredicate");
-        assertThat(result.at("/level").asText()).isEqualTo("error");
+        assertThat(sarif.at("/version").asString()).isEqualTo("2.1.0");
+        assertThat(run.at("/columnKind").asString()).isEqualTo("utf16CodeUnits");
+        assertThat(result.at("/ruleId").asString()).isEqualTo("MissingEpochPredicate");
+        assertThat(result.at("/level").asString()).isEqualTo("error");
         assertThat(run.at("/tool/driver/rules")
                         .get(result.at("/ruleIndex").asInt())
                         .at("/id")
-                        .asText())
+                        .asString())
                 .isEqualTo("MissingEpochPredicate");
         JsonNode location = result.at("/locations/0/physicalLocation");
-        assertThat(location.at("/artifactLocation/uri").asText()).isEqualTo("db/V1__%C3%A4%20b.sql");
+        assertThat(location.at("/artifactLocation/uri").asString()).isEqualTo("db/V1__%C3%A4%20b.sql");
         assertThat(location.at("/region/startLine").asInt()).isEqualTo(2);
         assertThat(location.at("/region/startColumn").asInt()).isEqualTo(3);
         assertThat(location.at("/region/endColumn").asInt()).isEqualTo(9);
@@ -68,7 +68,7 @@ class SarifReportTest {
         Report report =
                 Report.of(new CheckResult(List.of(finding), List.of()), Map.of("a.sql", "UPDATE"), Reports.coverage());
 
-        assertThat(sarif(report).at("/runs/0/results/0/level").asText()).isEqualTo("warning");
+        assertThat(sarif(report).at("/runs/0/results/0/level").asString()).isEqualTo("warning");
     }
 
     @Test
@@ -77,7 +77,8 @@ class SarifReportTest {
         Report report =
                 Report.of(new CheckResult(List.of(finding), List.of()), Map.of("a.sql", "UPDATE"), Reports.coverage());
 
-        assertThat(sarif(report).at("/runs/0/results/0/message/text").asText()).startsWith("\\[x\\](y) {{0}}");
+        assertThat(sarif(report).at("/runs/0/results/0/message/text").asString())
+                .startsWith("\\[x\\](y) {{0}}");
     }
 
     @Test
@@ -146,9 +147,9 @@ class SarifReportTest {
 
         assertThat(sarif(report).at("/runs/0/results")).isEmpty();
         assertThat(sarif(found).at("/runs/0/results/0").has("suppressions")).isFalse();
-        assertThat(run.at("/results/0/suppressions/0/kind").asText()).isEqualTo("external");
-        assertThat(run.at("/results").findValuesAsText("uri")).containsExactly("backend/a.sql");
-        assertThat(run.at("/invocations/0/executionSuccessful").asText()).isEqualTo("false");
+        assertThat(run.at("/results/0/suppressions/0/kind").asString()).isEqualTo("external");
+        assertThat(run.at("/results").findValuesAsString("uri")).containsExactly("backend/a.sql");
+        assertThat(run.at("/invocations/0/executionSuccessful").asString()).isEqualTo("false");
     }
 
     @Test
@@ -162,7 +163,9 @@ class SarifReportTest {
 
         JsonNode run = sarif(report).at("/runs/0");
 
-        assertThat(run.at("/results").findValuesAsText("level")).hasSize(25_000).contains("error");
+        assertThat(run.at("/results").findValuesAsString("level"))
+                .hasSize(25_000)
+                .contains("error");
         assertThat(run.at("/invocations").toString()).contains("25000 of the 25001 findings, errors first");
         assertThat(ConsoleReport.of(report)).anyMatch(message -> message.text().contains("25000 of the 25001"));
     }

@@ -11,8 +11,6 @@ import java.sql.Connection;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -128,7 +126,6 @@ class CallerTransactionTest {
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
-    @EnabledForJreRange(min = JRE.JAVA_21, disabledReason = "virtual threads need Java 21")
     void aFencedOutVirtualThreadCanStillRollBack(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
         Claim stale = service.claimAndLapse(7);
@@ -149,7 +146,7 @@ class CallerTransactionTest {
                         connection.rollback();
                     }
                 }));
-                Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, run);
+                Thread.startVirtualThread(run);
 
                 assertThatThrownBy(run::get)
                         .cause()

@@ -24,7 +24,7 @@ class ExecutionEndingTest {
     private static final Duration SHORT = Duration.ofMillis(500);
 
     /** One of the ways to end an execution. */
-    private enum Ending {
+    enum Ending {
         COMPLETE("done") {
             @Override
             void apply(Execution execution) throws SQLException {

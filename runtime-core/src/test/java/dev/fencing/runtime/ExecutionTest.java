@@ -132,7 +132,7 @@ class ExecutionTest {
                 .isInstanceOfSatisfying(
                         FencedOutException.class,
                         e -> assertThat(e.storedEpoch()).hasValue(2));
-        assertThat(failures).hasSize(5).allMatch(each -> each == thrown);
+        assertThat(failures).hasSize(5).allSatisfy(each -> assertThat(each).isSameAs(thrown));
         assertThat(cleaned).isTrue();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
         assertThat(events).containsExactly("fenced out by 2", "cancelled: FencedOutException");

@@ -35,7 +35,7 @@ class IsolationTest {
             Connection.TRANSACTION_SERIALIZABLE);
 
     /** The ways to write or check a fenced row. A stale claim must be rejected in each. */
-    private enum Write {
+    enum Write {
         UPDATE {
             @Override
             WriteOutcome run(TestDatabase database, Connection connection, FencingToken token) throws SQLException {
@@ -111,8 +111,8 @@ class IsolationTest {
                 Connection older = service.transaction(level)) {
             takeSnapshot(older);
             write(newer, current, 5).orThrow();
-            CompletableFuture<WriteOutcome> late =
-                    CompletableFuture.supplyAsync(() -> unchecked(() -> write.run(database, older, stale)));
+            CompletableFuture<WriteOutcome> late = CompletableFuture.supplyAsync(
+                    () -> unchecked(() -> write.run(database, older, stale)), Thread.ofPlatform()::start);
             waitUntilBlocked(late);
             newer.commit();
             wasAborted = assertFencedOutOrAborted(late);
@@ -155,8 +155,10 @@ class IsolationTest {
         try (Connection older = service.transaction(level)) {
             takeSnapshot(older);
             assertThat(service.claim(7).token().epoch()).isEqualTo(2);
-            assertThat(assertFencedOutOrAborted(CompletableFuture.supplyAsync(() ->
-                            unchecked(() -> insert.bind(stale).set("sku", "A").execute(older)))))
+            assertThat(assertFencedOutOrAborted(CompletableFuture.supplyAsync(
+                            () -> unchecked(
+                                    () -> insert.bind(stale).set("sku", "A").execute(older)),
+                            Thread.ofPlatform()::start)))
                     .isIn(false, level > Connection.TRANSACTION_READ_COMMITTED);
             older.rollback();
             takeSnapshot(older);
@@ -181,7 +183,7 @@ class IsolationTest {
         List<CompletableFuture<List<Claim>>> claims = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             boolean byId = i % 2 == 0;
-            claims.add(CompletableFuture.supplyAsync(() -> claimed(service, byId)));
+            claims.add(CompletableFuture.supplyAsync(() -> claimed(service, byId), Thread.ofPlatform()::start));
         }
         List<Claim> got = new ArrayList<>();
         for (CompletableFuture<List<Claim>> claim : claims) {
@@ -236,9 +238,9 @@ class IsolationTest {
             write(one, token, "A").orThrow();
             write(two, token, "B").orThrow();
             CompletableFuture<WriteOutcome> first =
-                    CompletableFuture.supplyAsync(() -> writeOrRollBack(one, token, "B"));
+                    CompletableFuture.supplyAsync(() -> writeOrRollBack(one, token, "B"), Thread.ofPlatform()::start);
             CompletableFuture<WriteOutcome> second =
-                    CompletableFuture.supplyAsync(() -> writeOrRollBack(two, token, "A"));
+                    CompletableFuture.supplyAsync(() -> writeOrRollBack(two, token, "A"), Thread.ofPlatform()::start);
             List<WriteOutcome> outcomes = new ArrayList<>();
             List<Throwable> failures = new ArrayList<>();
             for (CompletableFuture<WriteOutcome> write : List.of(first, second)) {

@@ -237,6 +237,7 @@ class LeaseDatabaseTest {
         return pool;
     }
 
+    @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
     private static <T> T reporting(Class<T> type, Object target, String url) {
         return type.cast(Proxy.newProxyInstance(
                 LeaseDatabaseTest.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {

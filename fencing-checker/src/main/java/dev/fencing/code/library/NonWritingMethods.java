@@ -136,8 +136,8 @@ final class NonWritingMethods {
         # MyBatis Dynamic SQL
         org.mybatis.dynamic.sql.SqlBuilder org.mybatis.dynamic.sql.util.mybatis3.MyBatis3Utils
         add and applyOperator avg case_ cast concat concatenate constant count* divide equalTo exists group having is*
-        lower max min multiSelect multiply not notExists on or select* sortColumn stringConstant substring subtract
-        sum upper value where
+        lower max min multiSelect multiply not notExists on or select* sortColumn stringConstant subQuery substring
+        subtract sum upper value where
 
         # MyBatis-Plus
         com.baomidou.mybatisplus.core.conditions.AbstractWrapper com.baomidou.mybatisplus.core.mapper.BaseMapper

@@ -67,7 +67,7 @@ public final class Paths {
 
     /** A message names only one of several members, which must not depend on the order of the files. */
     public static final Comparator<Member> MEMBER_ORDER = Comparator.comparing(Member::className)
-            .thenComparing(each -> each.method().span().start());
+            .thenComparingInt(each -> each.method().span().start());
 
     private static final Comparator<Reach> ORDER = Comparator.comparing(
                     (Reach each) -> each.table().name().toString())

@@ -417,6 +417,7 @@ public final class BodySyntax {
     }
 
     /** Returns the index of this very node, or -1. */
+    @SuppressWarnings("ReferenceEquality")
     public static int position(List<?> nodes, Object node) {
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i) == node) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pair> pairs) {
 
     /** A column and its value. {@code always} is whether every path adds it. */
-    private record Pair(TextExpression column, TextExpression value, boolean always) {
+    record Pair(TextExpression column, TextExpression value, boolean always) {
 
         Pair or(Pair other) {
             return new Pair(column, TextExpression.either(value, other.value), always && other.always);

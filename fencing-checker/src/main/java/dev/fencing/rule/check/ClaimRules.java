@@ -273,7 +273,7 @@ final class ClaimRules {
         return lastRoutine
                 .computeIfAbsent(
                         key,
-                        unused -> new RoutineLocks(
+                        _ -> new RoutineLocks(
                                 quoted ? TokenCursor.of(write.at()).enclosingTokens() : statement,
                                 quoted || dialect.id().equals("oracle")))
                 .before(write);

@@ -48,7 +48,7 @@ public final class TokenCursor {
 
     public static TokenCursor of(Tokens tokens, Dialect dialect) {
         TokenList list = TokenList.of(tokens);
-        if (list.attachment() instanceof ParseCache cache && cache.dialect == dialect) {
+        if (list.attachment() instanceof ParseCache cache && cache.dialect.equals(dialect)) {
             return new TokenCursor(tokens, list, cache);
         }
         ParseCache cache = new ParseCache(list, dialect);

@@ -121,7 +121,7 @@ record RefusedCode(Program program, List<LoadedModule> group, List<MapperStateme
     private static Finding finding(String table, List<Refused> refused, Set<Boolean> onPostgreSql, boolean enforces) {
         List<Refused> sorted = refused.stream()
                 .sorted(Comparator.comparing((Refused each) -> each.writer().path())
-                        .thenComparing(each -> each.writer().start()))
+                        .thenComparingInt(each -> each.writer().start()))
                 .toList();
 
         List<String> writes = sorted.stream()

@@ -81,7 +81,7 @@ public final class AllTables {
         program.sources()
                 .mappedTables()
                 .map(TableName::name)
-                .sorted(Comparator.comparing(String::length).reversed())
+                .sorted(Comparator.comparingInt(String::length).reversed())
                 .filter(name -> known.add(name.replace("_", "")))
                 .forEach(names::add);
         // Without any table, the check would not read the code, and find no job.

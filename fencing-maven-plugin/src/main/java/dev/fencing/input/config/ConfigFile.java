@@ -1,8 +1,5 @@
 package dev.fencing.input.config;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DocumentNode;
@@ -20,6 +17,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * Parses a properties, YAML or TOML file into maps from dotted keys, such as {@code spring.flyway.locations}, to
@@ -52,7 +52,7 @@ final class ConfigFile {
             }
         } catch (SyntaxException e) {
             unreadable.accept(reader.recordSyntaxError(e.offset(), warnings));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             unreadable.accept(reader.recordSyntaxError(
                     e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(), warnings));
         }
@@ -122,7 +122,7 @@ final class ConfigFile {
         if (node.isArray()) {
             node.forEach(item -> toml(document, key + "[0]", item));
         } else if (node.isValueNode()) {
-            put(document, key, node.asText(), Math.max(0, file.text().indexOf(node.asText())));
+            put(document, key, node.asString(), Math.max(0, file.text().indexOf(node.asString())));
         } else {
             node.properties().forEach(entry -> toml(document, key + "." + entry.getKey(), entry.getValue()));
         }

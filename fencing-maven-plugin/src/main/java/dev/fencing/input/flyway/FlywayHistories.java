@@ -67,7 +67,7 @@ final class FlywayHistories {
      * The identity of a Flyway migration: its kind and version or, for a repeatable migration, its description. Two
      * files with the same identity cannot run on the same database.
      */
-    private record MigrationId(Kind kind, Version version, String description) {}
+    record MigrationId(Kind kind, Version version, String description) {}
 
     private static List<List<MigrationFile>> variants(List<MigrationFile> files) {
         Set<String> roots = variantRoots(files);

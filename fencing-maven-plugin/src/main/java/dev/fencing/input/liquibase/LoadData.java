@@ -1,17 +1,10 @@
 package dev.fencing.input.liquibase;
 
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
-import java.io.IOException;
-import java.io.Reader;
-import java.io.StringReader;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvReadFeature;
+import tools.jackson.dataformat.csv.CsvSchema;
 
 /**
  * Translates Liquibase's {@code loadData} to a single {@code INSERT}, and {@code loadUpdateData} to a single
@@ -45,8 +43,8 @@ final class LoadData {
         Map<String, String> values = new LinkedHashMap<>();
         if (csv.isPresent()) {
             try {
-                values.putAll(columns(change, new StringReader(csv.get().text())));
-            } catch (IOException e) {
+                values.putAll(columns(change, csv.get().text()));
+            } catch (JacksonException e) {
                 unread.accept(Region.of(csv.get())
                         .unread(
                                 UnreadPart.Kind.EXECUTED,
@@ -79,7 +77,7 @@ final class LoadData {
      * empty, and otherwise {@link #ANY_VALUE}. Zero is distinguished because a migration may insert rows into a fenced
      * table only with epoch 0.
      */
-    private static Map<String, String> columns(DocumentNode change, Reader text) throws IOException {
+    private static Map<String, String> columns(DocumentNode change, String text) {
         CsvSchema schema = CsvSchema.emptySchema()
                 .withColumnSeparator(character(change, "separator", ','))
                 .withQuoteChar(character(change, "quotchar", '"'))
@@ -90,10 +88,7 @@ final class LoadData {
         try (MappingIterator<List<String>> rows = new CsvMapper()
                 .readerForListOf(String.class)
                 .with(schema)
-                .withFeatures(
-                        CsvParser.Feature.WRAP_AS_ARRAY,
-                        CsvParser.Feature.SKIP_EMPTY_LINES,
-                        CsvParser.Feature.TRIM_SPACES)
+                .withFeatures(CsvReadFeature.WRAP_AS_ARRAY, CsvReadFeature.SKIP_EMPTY_LINES, CsvReadFeature.TRIM_SPACES)
                 .readValues(text)) {
             while (rows.hasNextValue()) {
                 List<String> row = rows.nextValue();

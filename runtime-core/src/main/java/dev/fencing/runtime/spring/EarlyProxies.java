@@ -45,12 +45,14 @@ final class EarlyProxies implements BeanPostProcessor {
         return proxy;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Beans are compared by identity.
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         Substitution substitution = substituted.remove(name);
         return substitution != null && substitution.proxy() == bean ? substitution.bean() : bean;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Beans are compared by identity.
     private static boolean leadsTo(Object proxy, Object bean) {
         Object target = AopProxyUtils.getSingletonTarget(proxy);
         return target != null && (target == bean || leadsTo(target, bean));

@@ -109,12 +109,7 @@ public final class Cancellation {
      * cancellation as an exception anyway, and an interrupt would close the socket that its rollback needs.
      */
     private boolean isCalledByVirtualHandlerThread() {
-        try {
-            return Thread.currentThread() == handler
-                    && (Boolean) Thread.class.getMethod("isVirtual").invoke(handler);
-        } catch (ReflectiveOperationException beforeJava21) {
-            return false;
-        }
+        return Thread.currentThread() == handler && handler.isVirtual();
     }
 
     private static void cleanUp(List<Runnable> cleanups) {

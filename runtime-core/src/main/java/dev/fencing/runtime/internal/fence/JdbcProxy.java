@@ -76,6 +76,7 @@ public final class JdbcProxy {
             return result == null ? Proxies.defaultValue(method.getReturnType()) : result;
         }
 
+        @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
         @Nullable
         Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
             return switch (method.getName()) {
@@ -209,25 +210,22 @@ public final class JdbcProxy {
         @Override
         @Nullable
         Object handle(Object proxy, Method method, Object[] arguments) throws SQLException {
-            switch (method.getName()) {
+            return switch (method.getName()) {
                 case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
                     StatementCall call = statement.call(
                             arguments == null ? null : (String) arguments[0],
                             () -> Proxies.call(statement.receiver(), method, arguments));
-                    return wrap(proxy, method.getReturnType(), fence.execute(call));
+                    yield wrap(proxy, method.getReturnType(), fence.execute(call));
                 }
-                case "executeBatch", "executeLargeBatch" -> {
-                    return fence.execute(statement.batch(() -> Proxies.call(target, method, arguments)));
-                }
-                case "getWarnings" -> {
-                    return statement.warnings();
-                }
+                case "executeBatch", "executeLargeBatch" ->
+                    fence.execute(statement.batch(() -> Proxies.call(target, method, arguments)));
+                case "getWarnings" -> statement.warnings();
                 default -> {
                     Object result = super.handle(proxy, method, arguments);
                     statement.after(method.getName(), arguments);
-                    return result;
+                    yield result;
                 }
-            }
+            };
         }
 
         @Override

@@ -79,6 +79,7 @@ public final class RestrictedConnection {
             this.target = target;
         }
 
+        @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
         @Override
         public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
             return switch (method.getName()) {
