@@ -42,7 +42,7 @@
         <kotlin-compiler-coroutines.version>1.8.0</kotlin-compiler-coroutines.version>
         <kotlin-compiler-annotations.version>13.0</kotlin-compiler-annotations.version>
         <!-- The newest compiler, and the libraries that the Kotlin tests use or decompile -->
-        <kotlin-newest.version>2.4.21</kotlin-newest.version>
+        <kotlin-newest.version>2.5.0</kotlin-newest.version>
         <exposed.version>0.61.0</exposed.version>
         <kotliquery.version>1.9.1</kotliquery.version>
         <kotlin-logging.version>7.0.7</kotlin-logging.version>
@@ -97,13 +97,13 @@
 
         <!-- Supported libraries whose jars EntryTypesTest reads. They are on no class path. -->
         <jdbi2.version>2.78</jdbi2.version>
-        <mybatis-plus.version>3.5.12</mybatis-plus.version>
-        <mybatis-flex.version>1.10.9</mybatis-flex.version>
-        <tk-mybatis.version>4.2.3</tk-mybatis.version>
+        <mybatis-plus.version>3.5.19</mybatis-plus.version>
+        <mybatis-flex.version>1.11.8</mybatis-flex.version>
+        <tk-mybatis.version>5.0.1</tk-mybatis.version>
         <io-mybatis.version>2.2.5</io-mybatis.version>
         <querydsl.version>5.1.0</querydsl.version>
         <mysema.version>0.2.4</mysema.version>
-        <quarkus.version>3.20.1</quarkus.version>
+        <quarkus.version>3.40.2</quarkus.version>
         <quarkus-sample.version>3.33.2</quarkus-sample.version>
         <micronaut-sample.version>4.10.17</micronaut-sample.version>
         <micronaut-data.version>4.12.0</micronaut-data.version>

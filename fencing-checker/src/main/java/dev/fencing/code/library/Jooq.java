@@ -76,7 +76,7 @@ public final class Jooq {
 
     static final Library LIBRARY = Library.named("jOOQ")
             .types(CONTEXT)
-            .method(new Runs(0, new Values.InOrder(1), Outcome.COUNT, true), "execute")
+            .method(new Runs(0, new Values.InOrder(1), Outcome.COUNT, true), "execute", "executeLarge")
             .method(new Runs(0, new Values.InOrder(1), Outcome.ROWS, true), "fetch*", "resultQuery")
             .method(new Runs(0, new Values.InOrder(1), Outcome.ROWS, true), RECORD)
             .method(new Runs(0, new Values.InOrder(1), Outcome.ROWS, true), "fetch", "fetchOptional")
@@ -168,7 +168,7 @@ public final class Jooq {
                     "toString")
             .method(new OnExisting(false), "onDuplicateKeyIgnore", "onConflictDoNothing", "doNothing")
             .method(new OnExisting(true), "onDuplicateKeyUpdate", "doUpdate")
-            .method(new Executes(Outcome.COUNT), "execute", "executeAsync")
+            .method(new Executes(Outcome.COUNT), "execute", "executeLarge", "executeAsync")
             .method(new Executes(Outcome.ROWS), "fetch*")
             .parts("org.jooq.Condition", "org.jooq.Field")
             .method(

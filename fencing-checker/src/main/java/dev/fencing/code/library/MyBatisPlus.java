@@ -23,7 +23,12 @@ public final class MyBatisPlus {
 
     private static final String EXTENSION = "com.baomidou.mybatisplus.extension.";
     private static final String CORE = "com.baomidou.mybatisplus.core.";
-    private static final String RUNNER = EXTENSION + "toolkit.SqlRunner";
+
+    /** Newer versions have the classes that need Spring here, and older ones in {@link #EXTENSION}. */
+    private static final String SPRING = "com.baomidou.mybatisplus.spring.";
+
+    private static final String RUNNER = SPRING + "toolkit.SqlRunner";
+    private static final String OLDER_RUNNER = EXTENSION + "toolkit.SqlRunner";
     private static final String MAPPER = CORE + "mapper.BaseMapper";
 
     /** The static counterpart of a service. */
@@ -37,9 +42,15 @@ public final class MyBatisPlus {
             EXTENSION + "service.impl.ServiceImpl",
             EXTENSION + "repository.IRepository",
             EXTENSION + "repository.AbstractRepository",
-            EXTENSION + "repository.CrudRepository");
-    private static final Set<String> OTHERS =
-            Set.of(MAPPER, EXTENSION + "activerecord.Model", EXTENSION + "activerecord.AbstractModel");
+            EXTENSION + "repository.CrudRepository",
+            SPRING + "service.IService",
+            SPRING + "service.impl.ServiceImpl",
+            SPRING + "repository.CrudRepository");
+    private static final Set<String> OTHERS = Set.of(
+            MAPPER,
+            EXTENSION + "activerecord.Model",
+            SPRING + "activerecord.Model",
+            EXTENSION + "activerecord.AbstractModel");
 
     private static final List<String> OF_MAPPERS = List.of(
             "insert",
@@ -72,9 +83,11 @@ public final class MyBatisPlus {
             .method(new WritesEntity(0), "update", "remove", "save*", "update*", "removeBy*", "ktUpdate")
             // The entity's class follows a key, which may be a string.
             .method(new WritesEntity(1), "removeBy*")
-            .types(RUNNER, EXTENSION + "activerecord.Model", EXTENSION + "activerecord.AbstractModel")
+            .types(RUNNER, SPRING + "activerecord.Model")
             .method(new Returns(RUNNER), "db", "sql")
-            .types(RUNNER)
+            .types(OLDER_RUNNER, EXTENSION + "activerecord.Model", EXTENSION + "activerecord.AbstractModel")
+            .method(new Returns(OLDER_RUNNER), "db", "sql")
+            .types(RUNNER, OLDER_RUNNER)
             .method(new Runs(0, new Values.None(), Outcome.COUNT), "insert", "update", "delete")
             .types(EXTENSION + "toolkit.ChainWrappers")
             .method(new CreatesWrapper(true), "updateChain", "lambdaUpdateChain")
@@ -105,7 +118,7 @@ public final class MyBatisPlus {
             .method(new Compares("IS NULL"), "isNull")
             .method(new Compares("IS NOT NULL"), "isNotNull")
             .method(new Narrows(), "in", "notIn", "between", "notBetween", "like*", "notLike*", "exists", "notExists")
-            .method(new Narrows(), "allEq", "not", "setEntity", "eqSql", "inSql", "notInSql")
+            .method(new Narrows(), "allEq", "eqOrIsNull", "not", "setEntity", "eqSql", "inSql", "notInSql")
             .method(new Narrows(), "gtSql", "geSql", "ltSql", "leSql")
             .method(new NoEffect(), "lambda", "select", "orderBy*", "groupBy", "having", "first", "last", "comment")
             .method(new NoEffect(), "setEntityClass", "getSql*", "checkSqlInjection", "getWrapper", "toString")

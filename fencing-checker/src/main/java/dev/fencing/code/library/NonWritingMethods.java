@@ -149,6 +149,9 @@ final class NonWritingMethods {
         com.baomidou.mybatisplus.extension.toolkit.ChainWrappers com.baomidou.mybatisplus.extension.toolkit.Db
         com.baomidou.mybatisplus.extension.toolkit.SqlRunner
         com.baomidou.mybatisplus.extension.activerecord.AbstractModel
+        com.baomidou.mybatisplus.spring.activerecord.Model com.baomidou.mybatisplus.spring.repository.CrudRepository
+        com.baomidou.mybatisplus.spring.service.IService com.baomidou.mybatisplus.spring.service.impl.ServiceImpl
+        com.baomidou.mybatisplus.spring.toolkit.SqlRunner
         clear close count* doGroupBy doOrderBy exists func get* is* ktQuery ktQueryChain lambdaQuery lambdaQueryChain
         list* nonEmptyOfEntity nonEmptyOfNormal nonEmptyOfWhere page pageMaps pkVal query queryChain select*
         setParamAlias
@@ -157,7 +160,8 @@ final class NonWritingMethods {
         com.mybatisflex.core.BaseMapper com.mybatisflex.core.service.IService
         com.mybatisflex.spring.service.impl.ServiceImpl com.mybatisflex.core.row.Db
         com.mybatisflex.core.row.RowMapperInvoker
-        count* exists get* is* list* objList* page* paginate* query queryChain select* tx txWithResult xmlPaginate
+        count* exists get* is* list* objList* page* paginate* query queryChain select* tx txWithDecider txWithResult
+        xmlPaginate
 
         # A chain is reported where it begins, so the methods that execute it are listed.
         com.mybatisflex.core.update.UpdateChain com.mybatisflex.core.activerecord.Model
@@ -209,11 +213,12 @@ final class NonWritingMethods {
         alterDatabase alterDatabaseIfExists alterDomain alterDomainIfExists alterIndex alterIndexIfExists
         alterMaterializedView alterMaterializedViewIfExists alterSchema alterSchemaIfExists alterSequence
         alterSequenceIfExists alterType alterTypeIfExists alterView alterViewIfExists begin commentOn* commit create*
-        dropDatabase dropDatabaseIfExists dropDomain dropDomainIfExists dropIndex dropIndexIfExists
-        dropMaterializedView dropMaterializedViewIfExists dropSchema dropSchemaIfExists dropSequence
-        dropSequenceIfExists dropTemporaryTable dropTemporaryTableIfExists dropType dropTypeIfExists dropView
-        dropViewIfExists grant queries releaseSavepoint revoke revokeGrantOptionFor rollback savepoint select* set
-        setCatalog setLocal setSchema startTransaction
+        dropDatabase dropDatabaseIfExists dropDomain dropDomainIfExists dropGlobalTemporaryTable
+        dropGlobalTemporaryTableIfExists dropIndex dropIndexIfExists dropLocalTemporaryTable
+        dropLocalTemporaryTableIfExists dropMaterializedView dropMaterializedViewIfExists dropSchema dropSchemaIfExists
+        dropSequence dropSequenceIfExists dropTemporaryTable dropTemporaryTableIfExists dropType dropTypeIfExists
+        dropView dropViewIfExists grant queries releaseSavepoint revoke revokeGrantOptionFor rollback savepoint select*
+        set setCatalog setLocal setSchema startTransaction
 
         org.jooq.DSLContext
         attach bindContext creationTime currval data ddl diagnosticsConnection diagnosticsDataSource dialect explain
@@ -226,30 +231,31 @@ final class NonWritingMethods {
 
         # Columns, conditions and tables. This insert is the string function.
         org.jooq.impl.DSL
-        abs acos acosh acoth aggregate aggregateDistinct all any anyValue array* ascii asin asinh asterisk atan atan2
-        atanh avg avgDistinct bit* boolAnd boolOr cardinality case_ cast castNull catalog ceil century charLength
-        characterSet check choose chr coalesce coerce collation comment concat constraint corr cos cosh cot coth
-        count* covarPop covarSamp cube cumeDist current* date dateAdd dateDiff dateSub day dayOfWeek dayOfYear decade
-        decode defaultValue default_ deg denseRank digits domain dual e emptyGroupingSet epoch escape every exists exp
-        extract finalTable firstValue floor foreignKey function generateSeries get* greatest groupConcat
-        groupConcatDistinct grouping groupingSets groups* hour if_ ifnull iif in inOut index inlined insert instant
-        is* json* key keyword lag lastValue lateral lead least left length list* ln local* log log10 lower lpad ltrim
-        max maxDistinct md5 median microsecond mid millennium millisecond min minDistinct minus minute mode month
-        multiset multisetAgg multisetAggDistinct neg newTable noField noPath noTable notExists notUnique nthValue
-        ntile nullCondition nullif nvl nvl2 octetLength offsetDateTime offsetTime oldTable one orderBy out overlay
-        param partitionBy percentRank percentileCont percentileDisc pi position power primaryKey privilege product
+        abs acos acosh acot acoth aggregate aggregateDistinct all any anyValue approx* array* ascii asin asinh asterisk
+        atan atan2 atanh avg avgDistinct binToUuid binary* bit* boolAnd boolOr cardinality case_ cast castNull catalog
+        cbrt ceil century charLength characterSet check choose chr coalesce coerce collation comment concat concatWs
+        constraint corr cos cosh cot coth count* covarPop covarSamp cube cumeDist current* date dateAdd dateDiff
+        dateSub day dayOfWeek dayOfYear decade decode defaultValue default_ deg denseRank digits domain dual e
+        emptyGroupingSet epoch epochLarge escape every exists exp extract extractLarge finalTable firstValue floor
+        foreignKey function generateSeries get* greatest groupConcat groupConcatDistinct grouping groupingSets groups*
+        hour if_ ifnull iif in inOut index inlined insert instant is* json* key keyword lag lambda lastValue lateral
+        lead least left length list* ln local* log log10 lower lpad ltrim max maxBy maxDistinct md5 median microsecond
+        mid millennium millisecond min minBy minDistinct minus minute mode month multiset multisetAgg
+        multisetAggDistinct neg newTable noField noJsonEntry noPath noTable notExists notUnique nthValue ntile
+        nullCondition nullif nvl nvl2 octetLength offsetDateTime offsetTime oldTable one orderBy out overlay param
+        partitionBy percentRank percentileCont percentileDisc pi position power primaryKey privilege product
         productDistinct quarter rad rand range* rank ratioToReport raw recordType regexpReplaceAll regexpReplaceFirst
-        regr* repeat replace reverse right role rollup round row rowField rowNumber rows* rpad rtrim schema second
+        regr* repeat replace reverse right role rollup root round row rowField rowNumber rows* rpad rtrim schema second
         sequence shl shr sign sin sinh space splitPart sqrt square st* substring substringIndex sum sumDistinct
         systemName tan tanh tau time timestamp timestampDiff timezone timezoneHour timezoneMinute toChar toDate toHex
         toLocalDate toLocalDateTime toTimestamp translate trim trunc tryCast two type unique unnest upper user uuid
-        values varPop varSamp week when widthBucket xml* xor year zero
+        uuidToBin values varPop varSamp week when widthBucket xml* xor year zero
 
         org.jooq.TableRecord org.jooq.UpdatableRecord org.jooq.impl.TableRecordImpl org.jooq.impl.UpdatableRecordImpl
         org.jooq.impl.CustomRecord
         attach changed children compareTo configuration copy dataType dataTypes detach fetch* field fieldStream fields
-        fieldsRow format* from* get* indexOf into* is* key map modified original parent readSQL refresh reset set*
-        size touched type types valuesRow with writeSQL
+        fieldsIncludingHidden fieldsRow format* from* get* indexOf internalFieldsRow into* is* key map modified
+        original parent readSQL refresh reset set* size touched type types valuesRow with writeSQL
 
         org.jooq.DAO org.jooq.impl.DAOImpl
         count dialect exists* family fetch* find* get* is* mapper setConfiguration settings
