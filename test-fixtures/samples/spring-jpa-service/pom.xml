@@ -20,6 +20,8 @@
         <fencing.version>0.16.0</fencing.version>
         <fencing.failOn>warning</fencing.failOn>
         <spring-boot.version>4.2.1</spring-boot.version>
+        <!-- The version in Boot 3.2 does not run on JDK 25. -->
+        <lombok.version>1.18.48</lombok.version>
         <flyway.starter>spring-boot-starter-flyway</flyway.starter>
         <flyway.database>flyway-database-postgresql</flyway.database>
     </properties>
@@ -56,6 +58,7 @@
         <dependency>
             <groupId>org.projectlombok</groupId>
             <artifactId>lombok</artifactId>
+            <version>${lombok.version}</version>
             <scope>provided</scope>
         </dependency>
     </dependencies>
@@ -77,6 +80,7 @@
                         <path>
                             <groupId>org.projectlombok</groupId>
                             <artifactId>lombok</artifactId>
+                            <version>${lombok.version}</version>
                         </path>
                         <path>
                             <groupId>com.google.errorprone</groupId>
