@@ -24,6 +24,7 @@
         <module>fencing-checker</module>
         <module>runtime-core</module>
         <module>fencing-testing</module>
+        <module>fencing-engine</module>
         <module>fencing-maven-plugin</module>
         <module>fencing-gradle-plugin</module>
         <module>fencing-gradle-plugin/marker</module>
@@ -39,6 +40,9 @@
         <!-- Makes the archives reproducible. -->
         <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
 
+        <!-- The engine builds this jar in every profile, and the two plugins copy it. -->
+        <command-line.jar>${project.basedir}/../fencing-engine/target/fencing-cli.jar</command-line.jar>
+
         <!-- The checker -->
         <error-prone.version>2.54.0</error-prone.version>
         <asm.version>9.11.1</asm.version>
@@ -47,9 +51,7 @@
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
         <woodstox.version>7.4.0</woodstox.version>
 
-        <!-- The Maven plugin -->
-        <maven-api.version>3.10.3</maven-api.version>
-        <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
+        <!-- The engine -->
         <javaparser.version>3.29.0</javaparser.version>
         <java-sarif.version>2.0</java-sarif.version>
         <commons-io.version>2.22.0</commons-io.version>
@@ -58,6 +60,10 @@
         <plexus-utils.version>3.8.0</plexus-utils.version>
         <jstachio.version>1.3.7</jstachio.version>
         <picocli.version>4.7.7</picocli.version>
+
+        <!-- The Maven plugin -->
+        <maven-api.version>3.10.3</maven-api.version>
+        <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
 
         <!-- The Gradle plugin -->
         <gradle-api.version>8.11.1</gradle-api.version>
@@ -92,7 +98,7 @@
         <javac.fencing/>
         <!-- The profiles "lint" and "release" build the Javadoc. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
-        <!-- That of the checker and the Maven plugin is built only by "release" and ".ci/run" for a release. -->
+        <!-- That of the checker, the engine and the Maven plugin is built only by "release" and ".ci/run" for a release. -->
         <internal.javadoc.skip>true</internal.javadoc.skip>
 
         <!-- Tests with these tags run only in a profile; see CONTRIBUTING.md. -->
@@ -129,6 +135,11 @@
             <dependency>
                 <groupId>dev.fencing</groupId>
                 <artifactId>fencing-runtime-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.fencing</groupId>
+                <artifactId>fencing-engine</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -201,6 +212,8 @@
                 <artifactId>maven-plugin-annotations</artifactId>
                 <version>${maven-plugin-tools.version}</version>
             </dependency>
+
+            <!-- The engine -->
             <dependency>
                 <groupId>com.github.javaparser</groupId>
                 <artifactId>javaparser-core</artifactId>
@@ -524,6 +537,10 @@
                 <plugin>
                     <artifactId>maven-shade-plugin</artifactId>
                     <version>3.6.2</version>
+                </plugin>
+                <plugin>
+                    <artifactId>maven-antrun-plugin</artifactId>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>

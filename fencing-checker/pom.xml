@@ -286,7 +286,7 @@
                     <release>${maven.compiler.source}</release>
                     <!-- This module has no Java API. Users see only its rule ids and flags. -->
                     <sourceFileIncludes>
-                        <include>dev/fencing/rule/Rule.java</include>
+                        <include>dev/fencing/finding/Rule.java</include>
                     </sourceFileIncludes>
                 </configuration>
             </plugin>

@@ -25,7 +25,7 @@
         <dependency>
             <!-- Only so that the command line is built first. -->
             <groupId>dev.fencing</groupId>
-            <artifactId>fencing-maven-plugin</artifactId>
+            <artifactId>fencing-engine</artifactId>
             <scope>provided</scope>
             <exclusions>
                 <exclusion>
@@ -53,27 +53,18 @@
         <plugins>
             <plugin>
                 <!-- The command line is a resource. As a dependency, its libraries would replace those of other plugins. -->
-                <artifactId>maven-dependency-plugin</artifactId>
+                <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <execution>
                         <id>command-line</id>
                         <phase>prepare-package</phase>
                         <goals>
-                            <goal>copy</goal>
+                            <goal>run</goal>
                         </goals>
                         <configuration>
-                            <skip>false</skip>
-                            <artifactItems>
-                                <artifactItem>
-                                    <groupId>dev.fencing</groupId>
-                                    <artifactId>fencing-maven-plugin</artifactId>
-                                    <version>${project.version}</version>
-                                    <classifier>cli</classifier>
-                                    <overWrite>true</overWrite>
-                                    <outputDirectory>${project.build.outputDirectory}/dev/fencing/gradle</outputDirectory>
-                                    <destFileName>fencing-cli.jar</destFileName>
-                                </artifactItem>
-                            </artifactItems>
+                            <target>
+                                <copy file="${command-line.jar}" todir="${project.build.outputDirectory}/dev/fencing/gradle" overwrite="true"/>
+                            </target>
                         </configuration>
                     </execution>
                 </executions>
@@ -108,7 +99,7 @@
                         </executions>
                     </plugin>
                     <plugin>
-                        <artifactId>maven-dependency-plugin</artifactId>
+                        <artifactId>maven-antrun-plugin</artifactId>
                         <executions>
                             <execution>
                                 <id>command-line</id>

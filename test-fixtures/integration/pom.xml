@@ -471,10 +471,9 @@
                                     </includes>
                                 </resource>
                                 <resource>
-                                    <directory>../../fencing-maven-plugin/src/test/java</directory>
+                                    <directory>../../fencing-engine/src/test/java</directory>
                                     <includes>
                                         <include>**/Dump.java</include>
-                                        <include>**/MavenCheck.java</include>
                                         <include>**/Modules.java</include>
                                         <include>**/SourceCheck.java</include>
                                         <include>**/TemporaryProject.java</include>

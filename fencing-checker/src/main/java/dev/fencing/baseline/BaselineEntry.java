@@ -1,6 +1,6 @@
 package dev.fencing.baseline;
 
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
 import java.util.List;
 import java.util.regex.Pattern;
 

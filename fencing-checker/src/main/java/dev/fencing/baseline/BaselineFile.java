@@ -1,7 +1,7 @@
 package dev.fencing.baseline;
 
 import dev.fencing.baseline.BaselineEntry.Owner;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

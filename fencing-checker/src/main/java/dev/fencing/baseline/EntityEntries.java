@@ -1,8 +1,8 @@
 package dev.fencing.baseline;
 
 import dev.fencing.baseline.BaselineEntry.Owner;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.EntityOperations;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.EntityOperations;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

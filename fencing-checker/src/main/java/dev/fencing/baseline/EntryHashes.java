@@ -1,6 +1,6 @@
 package dev.fencing.baseline;
 
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.stream.Stream;
 
 /** Computes the hashes in the entries of versions 3 and 4. */

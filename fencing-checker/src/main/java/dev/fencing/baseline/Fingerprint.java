@@ -1,6 +1,6 @@
 package dev.fencing.baseline;
 
-import dev.fencing.rule.Finding;
+import dev.fencing.finding.Finding;
 
 /** A finding with the text of its file, and its hash of version 2, which SARIF also uses. */
 public final class Fingerprint {

@@ -1,7 +1,7 @@
 package dev.fencing.baseline;
 
-import dev.fencing.rule.Finding;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.finding.Finding;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

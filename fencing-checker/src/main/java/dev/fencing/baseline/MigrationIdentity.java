@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Tells migrations apart as their tools do: by the version in the name of a file, or by the id of a changeSet. A
  * statement that moves to another migration runs again, on live data, so it does not take its entry along.
  */
-public final class Migrations {
+public final class MigrationIdentity {
 
     private static final String CHANGE_SET = "changeSet ";
 
@@ -32,7 +32,7 @@ public final class Migrations {
     private final NavigableMap<Integer, String> changeSets = new TreeMap<>();
 
     /** Finds the changeSets of a file. It is lexical, so that entries do not depend on the version of a reader. */
-    public Migrations(CharSequence text) {
+    public MigrationIdentity(CharSequence text) {
         ID.matcher(text)
                 .results()
                 .forEach(found -> IntStream.rangeClosed(1, found.groupCount())

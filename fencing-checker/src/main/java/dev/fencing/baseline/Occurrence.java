@@ -1,8 +1,8 @@
 package dev.fencing.baseline;
 
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.Finding;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.Finding;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

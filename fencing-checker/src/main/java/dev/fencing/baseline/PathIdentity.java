@@ -1,8 +1,8 @@
 package dev.fencing.baseline;
 
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.Finding;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.Finding;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

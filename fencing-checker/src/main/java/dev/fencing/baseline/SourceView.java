@@ -1,6 +1,6 @@
 package dev.fencing.baseline;
 
-import dev.fencing.table.Declarations;
+import dev.fencing.sql.tables.Declarations;
 import java.util.List;
 
 /**

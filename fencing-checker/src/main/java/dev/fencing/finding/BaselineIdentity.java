@@ -1,6 +1,6 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.Optional;
 
 /**

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 /** The origins of the values bound to a statement's parameters. */
 @FunctionalInterface

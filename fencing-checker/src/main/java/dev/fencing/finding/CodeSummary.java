@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 /** The values of {@link CodeSummary#operation}. Baselines store their hashes. */
 public final class EntityOperations {

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 /**
  * What a check has found, where a later verdict needs to know more than the rule. Unlike a {@link FixKind}, it stays

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 /**
  * A part of a file. Its offsets count UTF-16 units from 0.

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 /** What a fix asks for, so that no code has to search its text. No verdict may read it. */
 public enum FixKind {

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 import dev.fencing.sql.SqlSource;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 /** The syntax in which a statement and its suggested fixes are written. */
 public enum Notation {

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 import java.util.Optional;
 
@@ -6,7 +6,7 @@ import java.util.Optional;
 public sealed interface Provenance {
 
     /** The claim's epoch. */
-    record Claim() implements Provenance {}
+    public record Claim() implements Provenance {}
 
     /** A value that may or may not be the claim's epoch. */
     record Unknown() implements Provenance {}

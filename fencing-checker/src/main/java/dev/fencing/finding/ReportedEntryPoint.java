@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 /**
  * A method in which a path to the write of a table begins, as listed in the report.
@@ -10,7 +10,7 @@ package dev.fencing.rule;
  * @param start the offset of the method in the file, in UTF-16 units from 0
  * @param isRequest whether it serves a web request
  */
-public record EntryPoint(
+public record ReportedEntryPoint(
         String table, String name, String kind, Status status, String path, int start, boolean isRequest) {
 
     /** The result for the paths that begin at an entry point, worst first. */

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 /** The rules. Their ids are the same in javac, Maven, SARIF and the docs. */
 public enum Rule {

@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 /** What an application needs for its first {@code @FencedJob}, in the order of the steps. */
 public enum SetUpStep {

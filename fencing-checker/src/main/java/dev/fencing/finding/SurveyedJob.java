@@ -1,6 +1,6 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
-package dev.fencing.rule;
+package dev.fencing.finding;
 
 import dev.fencing.sql.BoundValue;
-import dev.fencing.table.RowLock;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.RowLock;
+import dev.fencing.sql.tables.TableName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

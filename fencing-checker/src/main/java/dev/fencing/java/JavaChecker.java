@@ -1,62 +1,62 @@
-package dev.fencing.code;
+package dev.fencing.java;
 
-import dev.fencing.budget.Diagnostics;
-import dev.fencing.code.assumptions.Assumptions;
-import dev.fencing.code.checks.CrossFileChecker;
-import dev.fencing.code.checks.EvaluatedFiles;
-import dev.fencing.code.checks.FileChecker;
-import dev.fencing.code.checks.FindingDetails;
-import dev.fencing.code.checks.Focus;
-import dev.fencing.code.checks.ProgramContext;
-import dev.fencing.code.checks.ProgramWrites;
-import dev.fencing.code.checks.advice.FenceAdvice;
-import dev.fencing.code.checks.advice.LeaseNames;
-import dev.fencing.code.checks.assumed.AssumptionCheck;
-import dev.fencing.code.checks.claims.ClaimEntityCheck;
-import dev.fencing.code.checks.claims.EpochAdvice;
-import dev.fencing.code.checks.claims.LockedQueryCheck;
-import dev.fencing.code.checks.claims.RepeatedKeyCheck;
-import dev.fencing.code.checks.claims.TicketFinders;
-import dev.fencing.code.checks.claims.WorkerCallCheck;
-import dev.fencing.code.checks.claims.WorkerFacts;
-import dev.fencing.code.checks.entities.OrmRules;
-import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.checks.file.Suppressions;
-import dev.fencing.code.checks.jobs.JobStartCheck;
-import dev.fencing.code.checks.paths.PathCheck;
-import dev.fencing.code.checks.paths.UnreadCodeCheck;
-import dev.fencing.code.commit.goals.CheckedWrites;
-import dev.fencing.code.commit.goals.TransactionProofs;
-import dev.fencing.code.commit.program.OtherModules;
-import dev.fencing.code.counters.SharedCounters;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.paths.DeclaredWrites;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.StoredStatements;
-import dev.fencing.code.paths.UnexplainedCalls;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.summary.Demand;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.survey.JobSurvey;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FenceChoice;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.rule.result.Results;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FenceChoice;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.DiagnosticProperties;
+import dev.fencing.java.checks.CrossFileChecker;
+import dev.fencing.java.checks.EvaluatedFiles;
+import dev.fencing.java.checks.FileChecker;
+import dev.fencing.java.checks.FindingDetails;
+import dev.fencing.java.checks.ProgramContext;
+import dev.fencing.java.checks.ProgramWrites;
+import dev.fencing.java.checks.RecheckScope;
+import dev.fencing.java.checks.entities.OrmRules;
+import dev.fencing.java.checks.jobs.JobStartCheck;
+import dev.fencing.java.checks.paths.PathCheck;
+import dev.fencing.java.checks.paths.UnreadCodeCheck;
+import dev.fencing.java.claims.PartialView;
+import dev.fencing.java.claims.assumed.AssumptionCheck;
+import dev.fencing.java.claims.fixes.WorkerFacts;
+import dev.fencing.java.claims.jobrows.ClaimEntityCheck;
+import dev.fencing.java.claims.jobrows.LockedQueryCheck;
+import dev.fencing.java.claims.jobrows.RepeatedKeyCheck;
+import dev.fencing.java.claims.jobrows.WorkerCallCheck;
+import dev.fencing.java.claims.methods.TicketFinders;
+import dev.fencing.java.claims.transactions.goals.CheckedWrites;
+import dev.fencing.java.claims.transactions.goals.TransactionProofs;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.jobs.counters.SharedCounters;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.StoredStatements;
+import dev.fencing.java.jobs.paths.UnevaluatedWrites;
+import dev.fencing.java.jobs.paths.UnexplainedCalls;
+import dev.fencing.java.jobs.summaries.MemberSelector;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.program.assumptions.Assumptions;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.MethodWrites;
+import dev.fencing.java.reporting.file.Suppressions;
+import dev.fencing.java.reporting.fixes.EpochAdvice;
+import dev.fencing.java.reporting.fixes.FenceAdvice;
+import dev.fencing.java.reporting.fixes.LeaseNames;
+import dev.fencing.java.survey.JobSurvey;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.SourceFile;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.ProtocolCollector;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.time.LocalDate;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -69,7 +69,7 @@ import org.jspecify.annotations.Nullable;
 public final class JavaChecker {
 
     private final ProgramContext program;
-    private final DeclaredWrites declaredWrites;
+    private final UnevaluatedWrites declaredWrites;
     private final ProgramWrites writes;
     private final Paths paths;
     private final PathCheck pathCheck;
@@ -91,27 +91,27 @@ public final class JavaChecker {
      * @param today the date used to expire allowances
      * @param suppressions whether the checker applies {@code @SuppressWarnings} instead of leaving it to the caller
      */
-    public JavaChecker(Module module, Declarations declarations, LocalDate today, boolean suppressions) {
-        this(module, declarations, new SqlChecker(declarations, today), Surroundings.NONE, today, suppressions, false);
+    public JavaChecker(JavaProgram module, Declarations declarations, LocalDate today, boolean suppressions) {
+        this(module, declarations, new SqlRules(declarations, today), ProjectInputs.NONE, today, suppressions, false);
     }
 
     private JavaChecker(
-            Module sources,
+            JavaProgram sources,
             Declarations declarations,
-            SqlChecker checker,
-            Surroundings surroundings,
+            SqlRules checker,
+            ProjectInputs surroundings,
             LocalDate today,
             boolean suppressions,
             boolean seesBuild) {
         ProgramIndex module = sources.index();
-        (seesBuild ? View.WHOLE_BUILD : View.ONE_MODULE).applyTo(module);
+        (seesBuild ? BuildVisibility.WHOLE_BUILD : BuildVisibility.ONE_MODULE).applyTo(module);
         EpochTypes.of(module).declare(declarations);
         EpochTypes.of(module).declareMappers(surroundings.mapperSql().keySet());
         Map<String, List<SqlSource>> mapperSql = surroundings.mapperSql();
-        Optional<Protocols> shared = checker.protocols();
-        Protocols protocols = shared.orElseGet(() -> new Protocols(declarations, !seesBuild));
+        Optional<ProtocolCollector> shared = checker.protocols();
+        ProtocolCollector protocols = shared.orElseGet(() -> new ProtocolCollector(declarations, !seesBuild));
         this.mustCollect = shared.isEmpty() && !declarations.claims().isEmpty();
-        SqlChecker sql = checker.addingTo(protocols).withCounters(SharedCounters.in(module, declarations));
+        SqlRules sql = checker.addingTo(protocols).withCounters(SharedCounters.in(module, declarations));
         EntityQueries queries = EntityQueries.of(Entities.of(module), declarations, sql.indirect(), sql, today);
         DeclaredSql declaredSql = new DeclaredSql(module, mapperSql, surroundings.unreliable());
         new TicketFinders(declaredSql, queries.declarations()).declare();
@@ -119,7 +119,7 @@ public final class JavaChecker {
         MethodAnalyses analyses = MethodAnalyses.of(declaredSql, declarations, queries.declarations(), protocols);
         MethodSummaries summaries = analyses.summaries();
         TransactionProofs proofs = analyses.proofs();
-        Demand demand = new Demand(module, summaries, surroundings.answering(), declarations);
+        MemberSelector demand = new MemberSelector(module, summaries, surroundings.answering(), declarations);
         OrmAnalysis orm = new OrmAnalysis(module, declarations, sql.indirect(), surroundings.otherFiles());
         this.program = new ProgramContext(
                 module,
@@ -134,7 +134,7 @@ public final class JavaChecker {
                 demand,
                 orm);
 
-        this.declaredWrites = new DeclaredWrites(orm, surroundings.statements(), mapperSql, queries);
+        this.declaredWrites = new UnevaluatedWrites(orm, surroundings.statements(), mapperSql, queries);
         this.writes = new ProgramWrites(program, declaredWrites, surroundings.named(), this::files);
         CheckedWrites checkedWrites = new CheckedWrites(
                 proofs.prover(),
@@ -174,7 +174,11 @@ public final class JavaChecker {
 
     /** Creates the checker of the Maven plugin, which applies {@code @SuppressWarnings} itself. */
     static JavaChecker inProject(
-            Module sources, Declarations declarations, SqlChecker checker, Surroundings surroundings, LocalDate today) {
+            JavaProgram sources,
+            Declarations declarations,
+            SqlRules checker,
+            ProjectInputs surroundings,
+            LocalDate today) {
         return new JavaChecker(sources, declarations, checker, surroundings, today, true, true);
     }
 
@@ -182,13 +186,15 @@ public final class JavaChecker {
     public CheckResult check(SourceFile file) {
         collectProtocols();
         if (!program.declarations().isEmpty()) {
-            return Diagnostics.evaluatesAll() ? checkEveryMember(file) : withAssumptions(file, this::checkSelected);
+            return DiagnosticProperties.evaluatesAll()
+                    ? checkEveryMember(file)
+                    : withAssumptions(file, this::checkSelected);
         }
         // UnmediatedEffect is the only rule that needs no table, and it applies only to handlers.
         if (!file.text().contains("FencedHandler")) {
             return CheckResult.empty();
         }
-        return Results.filter(checkWhole(file), each -> each.rule() == Rule.UnmediatedEffect, site -> false);
+        return ResultFilters.filter(checkWhole(file), each -> each.rule() == Rule.UnmediatedEffect, site -> false);
     }
 
     /**
@@ -200,20 +206,20 @@ public final class JavaChecker {
     }
 
     /** Skips the files outside a focus. Call it before any file is checked. */
-    public void limitTo(Focus focus) {
+    public void limitTo(RecheckScope focus) {
         files.limitTo(focus);
     }
 
     /** Returns the focus for a further check of some members. Call it after all files have been checked. */
-    public Focus focusOn(List<Member> members) {
+    public RecheckScope focusOn(List<Member> members) {
         return writes.storedIfKnown()
                 .map(stored -> files.focusOn(members, stored))
-                .orElse(Focus.NONE);
+                .orElse(RecheckScope.NONE);
     }
 
     /** Returns what a checker of one module must leave to the check of the whole build. */
-    public OtherModules otherModules() {
-        return new OtherModules(program.proofs().model(), program.declarations());
+    public PartialView otherModules() {
+        return new PartialView(program.proofs().model(), program.declarations());
     }
 
     JobSurvey survey() {
@@ -221,7 +227,7 @@ public final class JavaChecker {
     }
 
     /** Returns the entry points in the files that have been checked. */
-    List<EntryPoint> entryPoints() {
+    List<ReportedEntryPoint> entryPoints() {
         return crossFile.entryPoints();
     }
 

@@ -1,36 +1,36 @@
-package dev.fencing.code;
+package dev.fencing.java;
 
-import dev.fencing.code.assumptions.Assumptions;
-import dev.fencing.code.commit.program.OpenInView;
-import dev.fencing.code.dataflow.FieldValues;
-import dev.fencing.code.declarations.AbsentTables;
-import dev.fencing.code.execution.RuntimePresence;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.mapping.NameFacts;
-import dev.fencing.code.paths.DynamicPools;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.code.resolve.ModuleGraph;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.table.MappedClass;
+import dev.fencing.java.flow.evaluation.FieldValues;
+import dev.fencing.java.jobs.execution.RuntimePresence;
+import dev.fencing.java.jobs.paths.DynamicPools;
+import dev.fencing.java.jobs.spring.OpenInView;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.program.assumptions.Assumptions;
+import dev.fencing.java.program.declarations.AbsentTables;
+import dev.fencing.java.program.mapping.NameFacts;
+import dev.fencing.java.program.resolve.ClasspathLookup;
+import dev.fencing.java.program.resolve.ModuleGraph;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** The source files that are checked together, with their class path and what the project's settings say about them. */
-public final class Module {
+public final class JavaProgram {
 
     private final ProgramIndex index;
 
-    private Module(ProgramIndex index) {
+    private JavaProgram(ProgramIndex index) {
         this.index = index;
     }
 
     /** Creates a module without mapping files, which detects the dialect of each statement. */
-    public static Module of(List<SourceFile> files, ClasspathLookup outside) {
+    public static JavaProgram of(List<SourceFile> files, ClasspathLookup outside) {
         return of(files, outside, List.of(), SqlParser.detectingDialect(), ModuleGraph.ONE_MODULE);
     }
 
@@ -39,13 +39,13 @@ public final class Module {
      *
      * @param mapped the classes that mapping files map to tables
      */
-    public static Module of(
+    public static JavaProgram of(
             List<SourceFile> files,
             ClasspathLookup outside,
             List<MappedClass> mapped,
             SqlParser sql,
             ModuleGraph modules) {
-        return new Module(new ProgramIndex(
+        return new JavaProgram(new ProgramIndex(
                 files,
                 outside,
                 mapped,
@@ -81,13 +81,13 @@ public final class Module {
     }
 
     /** Returns a copy in which every premise is granted. Its results must not be used as a verdict. */
-    public Module assumingAll() {
+    public JavaProgram assumingAll() {
         ProgramIndex copy = Assumptions.grantedInCopyOf(index);
         NameFacts.of(index).applyTo(copy);
         OpenInView.of(index).applyTo(copy);
         DynamicPools.of(index).applyTo(copy);
         RuntimePresence.of(index).applyTo(copy);
         AbsentTables.of(index).applyTo(copy);
-        return new Module(copy);
+        return new JavaProgram(copy);
     }
 }

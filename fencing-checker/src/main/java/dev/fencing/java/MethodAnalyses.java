@@ -1,13 +1,13 @@
-package dev.fencing.code;
+package dev.fencing.java;
 
-import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.commit.goals.TransactionProofs;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.summary.WriteClassifier;
-import dev.fencing.rule.check.UpdateCountRules;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.table.Declarations;
+import dev.fencing.java.claims.transactions.goals.TransactionProofs;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.jobs.summaries.WriteClassifier;
+import dev.fencing.java.reporting.file.MethodWrites;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.check.UpdateCountRules;
+import dev.fencing.sqlrules.context.ProtocolCollector;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -15,14 +15,14 @@ import java.util.Set;
 /** The analyses of a program's methods that do not depend on its protocols, so that a second pass can reuse them. */
 record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
 
-    private record Check(Protocols protocols, Declarations tables) {}
+    private record Check(ProtocolCollector protocols, Declarations tables) {}
 
     private record LastCheck(Map<Check, MethodAnalyses> analyses) {}
 
     /**
      * Returns those of the check that collects these protocols. {@code entities} declares the entities of the tables.
      */
-    static MethodAnalyses of(DeclaredSql sql, Declarations tables, Declarations entities, Protocols protocols) {
+    static MethodAnalyses of(DeclaredSql sql, Declarations tables, Declarations entities, ProtocolCollector protocols) {
         Map<Check, MethodAnalyses> last = sql.module()
                 .shared(LastCheck.class, "", () -> new LastCheck(new HashMap<>()))
                 .analyses();

@@ -1,16 +1,16 @@
-package dev.fencing.code;
+package dev.fencing.java;
 
-import dev.fencing.code.checks.Focus;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.survey.JobSurvey;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FenceChoice;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.table.Declarations;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FenceChoice;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.java.checks.RecheckScope;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.survey.JobSurvey;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.check.SqlRules;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
@@ -24,13 +24,13 @@ public final class ProjectChecker {
     private @Nullable JobSurvey survey;
 
     public ProjectChecker(
-            Module sources, Declarations declarations, SqlChecker sql, Surroundings surroundings, LocalDate today) {
+            JavaProgram sources, Declarations declarations, SqlRules sql, ProjectInputs surroundings, LocalDate today) {
         this.checker = JavaChecker.inProject(sources, declarations, sql, surroundings, today);
     }
 
     /** Sets up the analyses of a module, which a later checker with the same protocols takes over. */
     public static void followLocks(
-            Module sources, Declarations declarations, SqlChecker sql, Surroundings surroundings, LocalDate today) {
+            JavaProgram sources, Declarations declarations, SqlRules sql, ProjectInputs surroundings, LocalDate today) {
         JavaChecker.inProject(sources, declarations, sql, surroundings, today);
     }
 
@@ -40,12 +40,12 @@ public final class ProjectChecker {
     }
 
     /** Skips the files outside a focus. Call it before any file is checked. */
-    public void limitTo(Focus focus) {
+    public void limitTo(RecheckScope focus) {
         checker.limitTo(focus);
     }
 
     /** Returns the focus for a further check of some members. Call it after all files have been checked. */
-    public Focus focusOn(List<Member> members) {
+    public RecheckScope focusOn(List<Member> members) {
         return checker.focusOn(members);
     }
 
@@ -82,7 +82,7 @@ public final class ProjectChecker {
     }
 
     /** Returns the entry points in the files that have been checked. */
-    public List<EntryPoint> entryPoints() {
+    public List<ReportedEntryPoint> entryPoints() {
         return checker.entryPoints();
     }
 }

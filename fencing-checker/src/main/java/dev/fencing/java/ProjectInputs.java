@@ -1,8 +1,8 @@
-package dev.fencing.code;
+package dev.fencing.java;
 
-import dev.fencing.rule.NamedWrite;
+import dev.fencing.finding.NamedWrite;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +19,7 @@ import java.util.Set;
  * @param unreliable the mappers that have a cache, and the statements of which {@code mapperSql} does not have every
  *     text
  */
-public record Surroundings(
+public record ProjectInputs(
         Set<String> answering,
         Map<String, List<TableName>> statements,
         Map<String, List<SqlSource>> mapperSql,
@@ -27,10 +27,10 @@ public record Surroundings(
         List<NamedWrite> named,
         Set<String> unreliable) {
 
-    public static final Surroundings NONE =
-            new Surroundings(Set.of(), Map.of(), Map.of(), Set.of(), List.of(), Set.of());
+    public static final ProjectInputs NONE =
+            new ProjectInputs(Set.of(), Map.of(), Map.of(), Set.of(), List.of(), Set.of());
 
-    public Surroundings {
+    public ProjectInputs {
         answering = Set.copyOf(answering);
         statements = Map.copyOf(statements);
         mapperSql = Map.copyOf(mapperSql);

@@ -1,7 +1,7 @@
 package dev.fencing.javac;
 
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.table.TableName;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.sql.tables.TableName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;

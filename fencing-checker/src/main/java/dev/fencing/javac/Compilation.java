@@ -20,33 +20,33 @@ import com.sun.tools.javac.util.Context;
 import com.sun.tools.javac.util.JCDiagnostic;
 import com.sun.tools.javac.util.Log;
 import dev.fencing.baseline.BaselineException;
-import dev.fencing.code.JavaChecker;
-import dev.fencing.code.Module;
-import dev.fencing.code.checks.assumed.Trial;
-import dev.fencing.code.classpath.ClassPath;
-import dev.fencing.code.commit.program.OtherModules;
-import dev.fencing.code.commit.program.SkippedSources;
-import dev.fencing.code.declarations.MappedTables;
-import dev.fencing.code.declarations.TableDeclarations;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.models.generated.GeneratedRepositories;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.code.resolve.ModuleGraph;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChoice;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.SetUpStep;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Explained;
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.rule.result.PrintedFixes;
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.Naming;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FenceChoice;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.SetUpStep;
+import dev.fencing.finding.Severity;
+import dev.fencing.java.JavaChecker;
+import dev.fencing.java.JavaProgram;
+import dev.fencing.java.claims.AssumptionTrial;
+import dev.fencing.java.claims.PartialView;
+import dev.fencing.java.claims.SkippedSources;
+import dev.fencing.java.flow.models.generated.GeneratedRepositories;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.program.classpath.ClassPath;
+import dev.fencing.java.program.declarations.MappedTables;
+import dev.fencing.java.program.declarations.TableDeclarations;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.ClasspathLookup;
+import dev.fencing.java.program.resolve.ModuleGraph;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.Naming;
+import dev.fencing.sqlrules.allowance.ExplainedFinding;
+import dev.fencing.sqlrules.parse.SqlParser;
+import dev.fencing.sqlrules.result.PrintedFixes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -103,7 +103,7 @@ final class Compilation implements TaskListener {
     private @Nullable List<Path> outputs;
 
     /** Empty in a build of one module, which keeps all its errors. */
-    private Optional<OtherModules> others = Optional.empty();
+    private Optional<PartialView> others = Optional.empty();
 
     /** Empty if all files of the module are compiled. */
     private Optional<SkippedSources> skipped = Optional.empty();
@@ -137,13 +137,13 @@ final class Compilation implements TaskListener {
     }
 
     /** Adds the assumptions and the other fence that would settle a finding which no baseline accepts. */
-    Explained explained(Finding finding, CompilationUnitTree unit) {
-        Explained tried = new Explained(finding, List.of());
-        if (trial.isPresent() && Trial.mayExplain(finding)) {
+    ExplainedFinding explained(Finding finding, CompilationUnitTree unit) {
+        ExplainedFinding tried = new ExplainedFinding(finding, List.of());
+        if (trial.isPresent() && AssumptionTrial.mayExplain(finding)) {
             tried = unlessItFails(unit, () -> trial.orElseThrow().explain(finding))
                     .orElse(tried);
         }
-        return new Explained(fences.apply(tried.finding()), tried.offers());
+        return new ExplainedFinding(fences.apply(tried.finding()), tried.offers());
     }
 
     /** Returns the fix to print for a finding, without the steps that earlier ones have printed. */
@@ -252,7 +252,7 @@ final class Compilation implements TaskListener {
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
         SqlParser parser = CompilerOptions.sqlParser(flags, paths.dependencies())
                 .orElseGet(() -> new SqlParser(unknownDialect::read));
-        Module module = Module.of(withEnums, outside, List.of(), parser, ModuleGraph.ONE_MODULE);
+        JavaProgram module = JavaProgram.of(withEnums, outside, List.of(), parser, ModuleGraph.ONE_MODULE);
         ProgramIndex program = module.index();
         MappedTables.configure(program, naming.prefixes(), table -> false);
         if (settings.disablesOpenInView()) {

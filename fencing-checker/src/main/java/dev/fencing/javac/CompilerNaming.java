@@ -1,9 +1,9 @@
 package dev.fencing.javac;
 
-import dev.fencing.code.resolve.ClasspathLookup;
+import dev.fencing.java.program.resolve.ClasspathLookup;
+import dev.fencing.java.values.strings.BootValues;
 import dev.fencing.javac.CompilerSettings.Value;
-import dev.fencing.table.Naming;
-import dev.fencing.text.BootValues;
+import dev.fencing.sql.tables.Naming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

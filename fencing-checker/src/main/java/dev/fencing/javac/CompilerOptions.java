@@ -1,12 +1,12 @@
 package dev.fencing.javac;
 
 import com.google.errorprone.ErrorProneFlags;
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.dialect.Drivers;
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.dialect.Drivers;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +69,7 @@ final class CompilerOptions {
         String option = flags.get(DIALECT).orElse("auto");
         try {
             // H2 alone proves nothing, because the production driver may be in runtime scope.
-            boolean isUnknown = Dialects.named(option).id().equals("auto")
+            boolean isUnknown = DialectNames.named(option).id().equals("auto")
                     && drivers.stream().allMatch("h2"::equals);
             return isUnknown ? Optional.empty() : Optional.of(SqlParser.forDialect(option, drivers));
         } catch (IllegalArgumentException unknown) {

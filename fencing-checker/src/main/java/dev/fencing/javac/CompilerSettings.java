@@ -1,6 +1,6 @@
 package dev.fencing.javac;
 
-import dev.fencing.text.BootValues;
+import dev.fencing.java.values.strings.BootValues;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;

@@ -1,17 +1,17 @@
 package dev.fencing.javac;
 
-import dev.fencing.code.JavaChecker;
-import dev.fencing.code.Module;
-import dev.fencing.code.checks.assumed.Trial;
-import dev.fencing.code.checks.file.Suppressions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Explained;
-import dev.fencing.rule.result.RootCauses;
-import dev.fencing.table.Declarations;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Severity;
+import dev.fencing.java.JavaChecker;
+import dev.fencing.java.JavaProgram;
+import dev.fencing.java.claims.AssumptionTrial;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.Suppressions;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.allowance.ExplainedFinding;
+import dev.fencing.sqlrules.result.RootCauses;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -23,20 +23,20 @@ import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the {@link Trial} of a compilation at its first error. */
+/** Runs the {@link AssumptionTrial} of a compilation at its first error. */
 final class CompilerTrial {
     private final JavaChecker checker;
-    private final Module checked;
+    private final JavaProgram checked;
     private final Declarations tables;
     private final BiFunction<SourceFile, List<Finding>, List<Finding>> open;
     private final Function<Finding, Severity> severities;
     private final Consumer<String> notes;
-    private @Nullable Function<Finding, Explained> trial;
+    private @Nullable Function<Finding, ExplainedFinding> trial;
 
     /** {@code open} selects the findings of a file that javac will report, if their rules are on. */
     CompilerTrial(
             JavaChecker checker,
-            Module checked,
+            JavaProgram checked,
             Declarations tables,
             BiFunction<SourceFile, List<Finding>, List<Finding>> open,
             Function<Finding, Severity> severities,
@@ -49,15 +49,15 @@ final class CompilerTrial {
         this.tables = tables;
     }
 
-    Explained explain(Finding finding) {
+    ExplainedFinding explain(Finding finding) {
         if (trial == null) {
             trial = run();
         }
         return trial.apply(finding);
     }
 
-    private Function<Finding, Explained> run() {
-        Module module = checked.assumingAll();
+    private Function<Finding, ExplainedFinding> run() {
+        JavaProgram module = checked.assumingAll();
         ProgramIndex index = module.index();
 
         JavaChecker assuming = new JavaChecker(module, tables, LocalDate.now(ZoneId.systemDefault()), false);
@@ -67,14 +67,14 @@ final class CompilerTrial {
                         (int) file.text().substring(0, offset + 1).lines().count())
                 .sum();
         List<Finding> all = findings(checker, index);
-        Optional<List<Member>> atFault = Trial.membersAtFault(checked.index(), all);
+        Optional<List<Member>> atFault = AssumptionTrial.membersAtFault(checked.index(), all);
         Supplier<List<Finding>> check = () -> {
             atFault.ifPresent(members -> assuming.limitTo(checker.focusOn(members)));
             return findings(assuming, index);
         };
-        Optional<Trial> compared = Trial.run(index, all, check, lines);
+        Optional<AssumptionTrial> compared = AssumptionTrial.run(index, all, check, lines);
         if (compared.isEmpty()) {
-            notes.accept(Trial.STOPPED);
+            notes.accept(AssumptionTrial.STOPPED);
         }
         List<Finding> reported = index.files().stream()
                 .filter(file -> !file.text().isEmpty())
@@ -87,12 +87,12 @@ final class CompilerTrial {
         RootCauses causes = new RootCauses(reported, severities, each -> lines.applyAsInt(each.path(), each.start()));
         // javac may stop before it reaches the file of the cause, so no finding can be left to it.
         return finding -> {
-            Explained own =
-                    compared.map(each -> each.explain(finding)).orElseGet(() -> new Explained(finding, List.of()));
+            ExplainedFinding own = compared.map(each -> each.explain(finding))
+                    .orElseGet(() -> new ExplainedFinding(finding, List.of()));
             Finding shown = causes.of(finding)
                     .map(cause -> causes.referringTo(own.finding(), cause))
                     .orElseGet(() -> causes.alone(own.finding()));
-            return new Explained(shown, own.offers());
+            return new ExplainedFinding(shown, own.offers());
         };
     }
 

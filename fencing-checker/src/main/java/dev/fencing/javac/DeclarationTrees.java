@@ -10,14 +10,14 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.SourcePositions;
 import com.sun.tools.javac.code.Flags;
 import com.sun.tools.javac.tree.JCTree;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.WrittenType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,17 +30,17 @@ import org.jspecify.annotations.Nullable;
 /** Turns a compilation unit of javac into a source file of ours. */
 final class DeclarationTrees {
 
-    private final Positions positions;
+    private final TreePositions positions;
     private final StatementTrees statements;
 
-    private DeclarationTrees(Positions positions, Symbols symbols) {
+    private DeclarationTrees(TreePositions positions, Symbols symbols) {
         this.positions = positions;
         this.statements = new StatementTrees(positions, symbols, this);
     }
 
     static SourceFile sourceFile(
             CompilationUnitTree unit, SourcePositions positions, Symbols symbols, String path, String source) {
-        return new DeclarationTrees(new Positions(unit, positions, source), symbols).file(unit, path, source);
+        return new DeclarationTrees(new TreePositions(unit, positions, source), symbols).file(unit, path, source);
     }
 
     private SourceFile file(CompilationUnitTree unit, String path, String source) {

@@ -28,13 +28,13 @@ import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.UnaryTree;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.strings.JavaLiteral;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.JavaLiteral;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -54,12 +54,12 @@ final class ExpressionTrees {
 
     private static final Pattern NUMBER = Pattern.compile("-?[\\d.][\\w.+-]*");
 
-    private final Positions positions;
+    private final TreePositions positions;
     private final Symbols symbols;
     private final StatementTrees statements;
     private int depth;
 
-    ExpressionTrees(Positions positions, Symbols symbols, StatementTrees statements) {
+    ExpressionTrees(TreePositions positions, Symbols symbols, StatementTrees statements) {
         this.positions = positions;
         this.symbols = symbols;
         this.statements = statements;

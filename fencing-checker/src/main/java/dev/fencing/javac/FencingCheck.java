@@ -12,13 +12,13 @@ import com.google.errorprone.fixes.SuggestedFix;
 import com.google.errorprone.matchers.Description;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.tools.javac.util.JCDiagnostic.SimpleDiagnosticPosition;
-import dev.fencing.rule.Edit;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix.Caller;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Explained;
-import dev.fencing.rule.allowance.Offer;
+import dev.fencing.finding.Edit;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix.Caller;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.sqlrules.allowance.AssumptionOffer;
+import dev.fencing.sqlrules.allowance.ExplainedFinding;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -79,7 +79,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         if (severity == Severity.OFF) {
             return;
         }
-        Explained explained = compilation.explained(finding, unit);
+        ExplainedFinding explained = compilation.explained(finding, unit);
         Description.Builder description = description(explained, compilation.fix(explained.finding(), unit), source);
         if (severity == Severity.WARNING && state.severityMap().get(rule.id()) == SeverityLevel.ERROR) {
             description.overrideSeverity(SeverityLevel.WARNING);
@@ -106,7 +106,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         }
     }
 
-    private Description.Builder description(Explained explained, Optional<String> steps, CharSequence source) {
+    private Description.Builder description(ExplainedFinding explained, Optional<String> steps, CharSequence source) {
         Finding finding = explained.finding();
         Fix fix = edited(finding);
         boolean shown = !fix.isEmpty() && isInOneLine(finding.edits(), source);
@@ -115,13 +115,13 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                 .map(remedy -> "\n  fix: " + remedy.replace("\n", "\n       "))
                 .orElse("");
         return buildDescription(new SimpleDiagnosticPosition(finding.start()))
-                .setMessage(Offer.message(finding, explained.offers())
+                .setMessage(AssumptionOffer.message(finding, explained.offers())
                         + finding.evidence()
                                 .order()
                                 .map(order -> "\n  order: " + order.describe())
                                 .orElse("")
                         + advice
-                        + Offer.describe(explained.offers()).replace("\n", "\n    "))
+                        + AssumptionOffer.describe(explained.offers()).replace("\n", "\n    "))
                 .addFix(fix);
     }
 

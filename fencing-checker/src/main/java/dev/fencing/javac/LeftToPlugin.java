@@ -1,13 +1,13 @@
 package dev.fencing.javac;
 
-import dev.fencing.code.commit.program.OtherModules;
-import dev.fencing.code.commit.program.SkippedSources;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.claims.PartialView;
+import dev.fencing.java.claims.SkippedSources;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ final class LeftToPlugin {
     private String needed = "another module or a mapper file";
 
     /** Returns the findings of a file that javac reports itself, and counts the rest. */
-    List<Finding> remaining(CheckResult result, SourceFile file, OtherModules others) {
+    List<Finding> remaining(CheckResult result, SourceFile file, PartialView others) {
         List<Finding> remaining = new ArrayList<>();
         List<Integer> left = new ArrayList<>();
         for (Finding finding : result.findings()) {

@@ -6,18 +6,18 @@ import com.sun.tools.javac.code.Type;
 import com.sun.tools.javac.code.Types;
 import com.sun.tools.javac.model.JavacElements;
 import com.sun.tools.javac.util.Context;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.Module;
-import dev.fencing.code.classpath.ClassSignatures;
-import dev.fencing.code.commit.program.SkippedSources;
-import dev.fencing.code.declarations.TableDeclarations;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.java.JavaProgram;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.SkippedSources;
+import dev.fencing.java.program.classpath.ClassSignatures;
+import dev.fencing.java.program.declarations.TableDeclarations;
+import dev.fencing.java.program.resolve.ClasspathLookup;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ final class RetainedClasses implements SkippedSources.Classes {
                         || file.usesAnnotation("Entity"))
                 .flatMap(file -> signature(file).stream())
                 .toList();
-        return TableDeclarations.in(Module.of(signatures, outside).index());
+        return TableDeclarations.in(JavaProgram.of(signatures, outside).index());
     }
 
     List<String> entities() {

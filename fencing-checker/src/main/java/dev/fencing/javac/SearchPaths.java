@@ -1,6 +1,6 @@
 package dev.fencing.javac;
 
-import dev.fencing.table.DeclarationException;
+import dev.fencing.sql.tables.DeclarationException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -36,14 +36,14 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.tree.WhileLoopTree;
 import com.sun.source.tree.WildcardTree;
 import com.sun.source.tree.YieldTree;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.TypeParameter;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.TypeParameter;
+import dev.fencing.java.syntax.tree.WrittenType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -58,12 +58,12 @@ import org.jspecify.annotations.Nullable;
 /** Turns javac's statements into ours. */
 final class StatementTrees {
 
-    private final Positions positions;
+    private final TreePositions positions;
     private final Symbols symbols;
     private final ExpressionTrees expressions;
     private final DeclarationTrees declarations;
 
-    StatementTrees(Positions positions, Symbols symbols, DeclarationTrees declarations) {
+    StatementTrees(TreePositions positions, Symbols symbols, DeclarationTrees declarations) {
         this.positions = positions;
         this.symbols = symbols;
         this.expressions = new ExpressionTrees(positions, symbols, this);

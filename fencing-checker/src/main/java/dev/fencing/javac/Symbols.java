@@ -9,7 +9,7 @@ import com.sun.tools.javac.code.Types;
 import com.sun.tools.javac.tree.JCTree;
 import com.sun.tools.javac.tree.TreeInfo;
 import com.sun.tools.javac.util.Context;
-import dev.fencing.code.tree.Facts;
+import dev.fencing.java.syntax.tree.CompilerFacts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,16 +23,16 @@ final class Symbols {
     private final Map<Name, String> strings = new HashMap<>();
 
     /** By type, then by owner. The trees live as long as the compilation, and most of their facts are alike. */
-    private final Map<@Nullable String, Map<@Nullable String, Facts>> shared = new HashMap<>();
+    private final Map<@Nullable String, Map<@Nullable String, CompilerFacts>> shared = new HashMap<>();
 
     Symbols(Context context) {
         this.types = Types.instance(context);
     }
 
-    Facts facts(Tree tree) {
+    CompilerFacts facts(Tree tree) {
         JCTree expression = (JCTree) tree;
         if (expression.type == null || expression.type.isErroneous()) {
-            return Facts.NONE;
+            return CompilerFacts.NONE;
         }
         Symbol symbol = symbol(expression);
         String type = name(expression.type);
@@ -40,12 +40,12 @@ final class Symbols {
                 ? string(declaring.fullname)
                 : null;
         if (symbol instanceof VarSymbol variable && variable.getConstValue() instanceof String text) {
-            return new Facts(Optional.ofNullable(type), Optional.ofNullable(owner), Optional.of(text));
+            return new CompilerFacts(Optional.ofNullable(type), Optional.ofNullable(owner), Optional.of(text));
         }
-        Map<@Nullable String, Facts> byOwner = shared.computeIfAbsent(type, any -> new HashMap<>());
-        Facts facts = byOwner.get(owner);
+        Map<@Nullable String, CompilerFacts> byOwner = shared.computeIfAbsent(type, any -> new HashMap<>());
+        CompilerFacts facts = byOwner.get(owner);
         if (facts == null) {
-            facts = new Facts(Optional.ofNullable(type), Optional.ofNullable(owner), Optional.empty());
+            facts = new CompilerFacts(Optional.ofNullable(type), Optional.ofNullable(owner), Optional.empty());
             byOwner.put(owner, facts);
         }
         return facts;

@@ -3,17 +3,17 @@ package dev.fencing.javac;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.SourcePositions;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.Span;
 
 /** Where trees stand. One that stands nowhere (another processor made it) is placed at what is around it. */
-final class Positions {
+final class TreePositions {
 
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
     private final String source;
     private int around;
 
-    Positions(CompilationUnitTree unit, SourcePositions positions, String source) {
+    TreePositions(CompilationUnitTree unit, SourcePositions positions, String source) {
         this.unit = unit;
         this.positions = positions;
         this.source = source;

@@ -1,21 +1,21 @@
 package dev.fencing.javac;
 
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.parse.DialectChooser;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Notation;
+import dev.fencing.java.program.mapping.Entities;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.script.Fit;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.table.Declarations;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.script.DialectFit;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.DialectChooser;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -44,7 +44,7 @@ final class UnknownDialect {
     private static final Comparator<Candidate> BY_ERRORS =
             Comparator.comparingLong(Candidate::unparsable).thenComparingLong(Candidate::errors);
 
-    private record Candidate(Reading reading, ParsedSql sql, long unparsable, long errors, Fit fit) {}
+    private record Candidate(Reading reading, ParsedSql sql, long unparsable, long errors, DialectFit fit) {}
 
     private final LeftToPlugin left;
     private final Map<String, Reading> chosen = new HashMap<>();
@@ -74,7 +74,7 @@ final class UnknownDialect {
         Reading usual = WITHOUT_DRIVER.of(text);
         String lowerCase = text.text().toLowerCase(Locale.ROOT);
         if (names.stream().noneMatch(lowerCase::contains)
-                || Statements.read(text, usual).ambiguous().isEmpty()) {
+                || ScriptStatements.read(text, usual).ambiguous().isEmpty()) {
             return usual;
         }
         return chosen.computeIfAbsent(text.text(), key -> choose(text, usual));
@@ -106,12 +106,12 @@ final class UnknownDialect {
         if (!best.reading().equals(usual) || all.stream().anyMatch(other -> BY_ERRORS.compare(best, other) < 0)) {
             left.addWithoutDialect(text.text());
         }
-        Placeholders parameters = Placeholders.in(best.sql());
+        BindParameters parameters = BindParameters.in(best.sql());
         if (best.errors() == 0
                 && all.stream()
                         .filter(other -> other.errors() == 0)
-                        .anyMatch(other -> !Placeholders.in(other.sql()).equals(parameters))) {
-            Statements.split(text, best.reading())
+                        .anyMatch(other -> !BindParameters.in(other.sql()).equals(parameters))) {
+            ScriptStatements.split(text, best.reading())
                     .forEach(each -> unknownParameters.put(
                             best.sql().storedDigest(each.tokens()).hash(), text.text()));
         }
@@ -124,12 +124,13 @@ final class UnknownDialect {
         long unparsable =
                 sql.writes().stream().filter(Write.Unreadable.class::isInstance).count();
         // A mapper statement without its method is judged by its SQL alone.
-        long errors = new SqlChecker(tables)
+        long errors = new SqlRules(tables)
                 .mapper(source.path(), ParsedSql.ofString(source), Optional.empty(), Notation.SQL).findings().stream()
                         .filter(each -> each.rule().rejectsStatement())
                         .count();
-        Fit fit = Statements.read(text, reading).fit();
-        boolean isOperator = fit == Fit.DOUBTFUL && XOR.matcher(text.text()).find();
-        return new Candidate(reading, sql, unparsable, errors, isOperator ? Fit.GOOD : fit);
+        DialectFit fit = ScriptStatements.read(text, reading).fit();
+        boolean isOperator =
+                fit == DialectFit.DOUBTFUL && XOR.matcher(text.text()).find();
+        return new Candidate(reading, sql, unparsable, errors, isOperator ? DialectFit.GOOD : fit);
     }
 }

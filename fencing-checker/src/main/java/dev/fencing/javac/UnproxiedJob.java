@@ -3,7 +3,7 @@ package dev.fencing.javac;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
 
 /** The rule {@link Rule#UnproxiedJob}. */
 @BugPattern(summary = "A @FencedJob method runs without its proxy, and therefore without its lease", severity = ERROR)

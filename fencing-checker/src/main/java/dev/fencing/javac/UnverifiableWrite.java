@@ -3,7 +3,7 @@ package dev.fencing.javac;
 import static com.google.errorprone.BugPattern.SeverityLevel.ERROR;
 
 import com.google.errorprone.BugPattern;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
 
 /** The rule {@link Rule#UnverifiableWrite}. */
 @BugPattern(summary = "Code may write a protected table in a way that cannot be checked", severity = ERROR)

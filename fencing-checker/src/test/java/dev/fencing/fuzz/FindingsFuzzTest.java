@@ -2,14 +2,14 @@ package dev.fencing.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Edits;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Migration;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Migration;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sqlrules.Edits;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.SqlOrigin;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Findings stand in the file, and what would mend them can be put in place, in a script as in a migration. */
 class FindingsFuzzTest {
 
-    private static final SqlChecker CHECKER = new SqlChecker(
+    private static final SqlRules CHECKER = new SqlRules(
             TableOptions.parse(
                     "inventory:writer_epoch:STRICT,report_line:writer_epoch:REENTRANT", "jobs:lease_epoch:status"),
             LocalDate.of(2026, 6, 1));

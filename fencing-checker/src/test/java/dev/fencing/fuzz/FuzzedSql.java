@@ -3,7 +3,7 @@ package dev.fencing.fuzz;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -27,10 +27,10 @@ final class FuzzedSql {
         if (text.startsWith(HEAD)) {
             for (String id : DIALECTS) {
                 if (text.startsWith(id, HEAD.length())) {
-                    return Dialects.named(id);
+                    return DialectNames.named(id);
                 }
             }
         }
-        return Dialects.detect(SqlText.of(text));
+        return DialectNames.detect(SqlText.of(text));
     }
 }

@@ -1,16 +1,16 @@
 package dev.fencing.fuzz;
 
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.claim.ClaimProof;
-import dev.fencing.proof.claim.ClaimSetting;
-import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
-import dev.fencing.write.Write;
-import dev.fencing.write.parse.WriteFinder;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.claim.ClaimProof;
+import dev.fencing.sql.proof.claim.ClaimSetting;
+import dev.fencing.sql.proof.fence.FenceProof;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.parse.WriteFinder;
 
 /** Of every write a verdict is given, whichever its table: as a strict, a reentrant and a claim table. */
 class ProofFuzzTest {
@@ -26,7 +26,7 @@ class ProofFuzzTest {
     }
 
     private static void read(SqlSource source) {
-        for (Statement statement : Statements.split(source.text(), source.dialect())) {
+        for (ScriptStatement statement : ScriptStatements.split(source.text(), source.dialect())) {
             for (Write write : WriteFinder.parse(statement, source.dialect()).writes()) {
                 if (write instanceof Write.ToTable known) {
                     prove(known);

@@ -2,12 +2,12 @@ package dev.fencing.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.SchemaBuilder;
-import dev.fencing.schema.SchemaChanges;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.SchemaBuilder;
+import dev.fencing.sql.schema.SchemaChanges;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
 
 /** Statements stand one behind the other, and each can be asked what it does to the schema. */
 class StatementsFuzzTest {
@@ -21,7 +21,7 @@ class StatementsFuzzTest {
     private static void read(SqlSource source) {
         SchemaBuilder schema = SchemaBuilder.from(Schema.unknown());
         int end = 0;
-        for (Statement statement : Statements.split(source.text(), source.dialect())) {
+        for (ScriptStatement statement : ScriptStatements.split(source.text(), source.dialect())) {
             assertThat(statement.tokens().start()).isGreaterThanOrEqualTo(end);
             end = statement.tokens().end();
             SchemaChanges.in(statement, source.dialect()).forEach(schema::apply);

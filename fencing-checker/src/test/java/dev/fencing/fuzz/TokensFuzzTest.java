@@ -6,8 +6,8 @@ import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.lex.StringContents;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.lex.StringContents;
 
 /** Tokens stand side by side, and nothing but white space and comments stands between them. */
 class TokensFuzzTest {

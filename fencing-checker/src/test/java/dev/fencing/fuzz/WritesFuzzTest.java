@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.write.Write;
-import dev.fencing.write.parse.WriteFinder;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.parse.WriteFinder;
 
 /** For any input, each write has a valid source position, and its table name belongs to the same text as the write. */
 class WritesFuzzTest {
@@ -19,7 +19,7 @@ class WritesFuzzTest {
     }
 
     private static void checkWrites(SqlSource source) {
-        for (Statement statement : Statements.split(source.text(), source.dialect())) {
+        for (ScriptStatement statement : ScriptStatements.split(source.text(), source.dialect())) {
             for (Write write : WriteFinder.parse(statement, source.dialect()).writes()) {
                 assertValidPosition(write.at(), source);
                 if (write instanceof Write.ToTable known) {

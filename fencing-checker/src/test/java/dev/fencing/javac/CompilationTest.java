@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.BaseErrorProneJavaCompiler;
 import com.google.errorprone.scanner.ScannerSupplier;
 import dev.fencing.annotations.FencedWrite;
-import dev.fencing.table.TableIndex;
+import dev.fencing.sql.tables.TableIndex;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;

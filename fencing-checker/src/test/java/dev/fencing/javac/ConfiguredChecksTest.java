@@ -3,11 +3,11 @@ package dev.fencing.javac;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.BugPattern.SeverityLevel;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

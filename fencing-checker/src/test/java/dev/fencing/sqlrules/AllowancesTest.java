@@ -1,4 +1,4 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

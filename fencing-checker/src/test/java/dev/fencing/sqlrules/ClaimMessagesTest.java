@@ -1,20 +1,22 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.message.SchemaMessages;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableIndex;
-import dev.fencing.table.TableName;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableIndex;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.DeclaredTable;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.message.SchemaMessages;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -144,9 +146,9 @@ final class ClaimMessagesTest {
     void aTeamWithASequenceIsNotToldToAddOne(String sql) {
         EpochCounters counters =
                 EpochCounters.DEFAULT.andOfClaims(List.of("SET lease_epoch = nextval('epochs')"), TABLES);
-        Finding finding = new SqlChecker(TABLES)
+        Finding finding = new SqlRules(TABLES)
                 .withCounters(counters)
-                .script(new SqlSource("a.sql", SqlText.of(sql), Dialects.named("postgresql")), SqlOrigin.Script.SQL)
+                .script(new SqlSource("a.sql", SqlText.of(sql), DialectNames.named("postgresql")), SqlOrigin.Script.SQL)
                 .findings()
                 .get(0);
 
@@ -184,8 +186,8 @@ final class ClaimMessagesTest {
     }
 
     private static List<Finding> findings(String sql) {
-        return new SqlChecker(TABLES)
-                .script(new SqlSource("a.sql", SqlText.of(sql), Dialects.named("postgresql")), SqlOrigin.Script.SQL)
+        return new SqlRules(TABLES)
+                .script(new SqlSource("a.sql", SqlText.of(sql), DialectNames.named("postgresql")), SqlOrigin.Script.SQL)
                 .findings();
     }
 }

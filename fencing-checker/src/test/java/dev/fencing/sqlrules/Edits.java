@@ -1,5 +1,6 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
+import dev.fencing.finding.Edit;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,13 +1,18 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.Migration;
+import dev.fencing.finding.Notation;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +41,8 @@ final class Examples {
         return new Examples(TableOptions.parse(tables, claimTables), dialect);
     }
 
-    SqlChecker checker() {
-        return new SqlChecker(declarations, TODAY);
+    SqlRules checker() {
+        return new SqlRules(declarations, TODAY);
     }
 
     List<String> script(String sql) {
@@ -81,7 +86,7 @@ final class Examples {
             text.append(sql.substring(from, hole), from).hole(hole);
             from = hole + 1;
         }
-        return new SqlSource(path, text.append(sql.substring(from), from).build(), Dialects.named(dialect));
+        return new SqlSource(path, text.append(sql.substring(from), from).build(), DialectNames.named(dialect));
     }
 
     private static List<String> show(CheckResult result, List<String> texts) {

@@ -1,13 +1,16 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.SqlOrigin;
 import java.lang.management.ManagementFactory;
 import java.time.LocalDate;
 import java.util.stream.LongStream;
@@ -29,7 +32,7 @@ class GrowthTest {
     /** The shortest time that is compared. Shorter times mostly reflect the clock's resolution and JIT compilation. */
     private static final long LEAST_NANOSECONDS = 3_000_000;
 
-    private static final SqlChecker CHECKER = new SqlChecker(
+    private static final SqlRules CHECKER = new SqlRules(
             TableOptions.parse("inventory:writer_epoch:STRICT", "jobs:lease_epoch:status"), LocalDate.of(2026, 6, 1));
 
     @ParameterizedTest(name = "{0}: {1}[{2}]{3}")
@@ -85,7 +88,7 @@ class GrowthTest {
     }
 
     private static SqlSource source(String dialect, String text) {
-        return new SqlSource("grown.sql", SqlText.of(text), Dialects.named(dialect));
+        return new SqlSource("grown.sql", SqlText.of(text), DialectNames.named(dialect));
     }
 
     private static long shortest(SqlSource source) {

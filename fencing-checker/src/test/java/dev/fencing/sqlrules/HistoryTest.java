@@ -1,9 +1,12 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.schema.Schema;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sqlrules.context.SqlOrigin;
 import org.junit.jupiter.api.Test;
 
 /** Migrations are checked in order. Routines, triggers and constraints are checked in their final state. */

@@ -1,13 +1,19 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +53,7 @@ final class JavaTextTest {
                 FencedTable.Comparison.STRICT,
                 Optional.empty(),
                 Optional.of("app.InventoryStore"));
-        SqlChecker checker = new SqlChecker(new Declarations(List.of(table), List.of()), Examples.TODAY);
+        SqlRules checker = new SqlRules(new Declarations(List.of(table), List.of()), Examples.TODAY);
         JavaPlace store = place(new Permission.FencedWrite(List.of(), "app.InventoryStore"), Bindings.unknown());
         JavaPlace other = place(new Permission.FencedWrite(List.of(), "app.InventoryImport"), Bindings.unknown());
         ParsedSql sql = ParsedSql.ofString(postgresql.source("A.java", FENCED));

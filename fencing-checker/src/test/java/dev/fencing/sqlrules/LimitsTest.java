@@ -1,7 +1,11 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.sql.Limit;
 import java.util.List;
 import java.util.function.BiFunction;

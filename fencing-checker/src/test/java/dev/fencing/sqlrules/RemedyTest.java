@@ -1,8 +1,10 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.message.SwitchedOff;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.sqlrules.message.SwitchedOff;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,11 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.WriteSite;
 import org.junit.jupiter.api.Test;
 
 /** A script has no migration history, so every write is checked. Each write has at most one finding. */

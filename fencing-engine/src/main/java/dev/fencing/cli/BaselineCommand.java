@@ -1,7 +1,7 @@
 package dev.fencing.cli;
 
-import dev.fencing.baseline.run.BaselineRun;
-import dev.fencing.driver.ModuleConfig;
+import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.config.ModuleConfig;
 import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;

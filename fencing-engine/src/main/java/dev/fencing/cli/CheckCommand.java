@@ -1,8 +1,8 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.CheckRun;
-import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
+import dev.fencing.run.check.CheckRun;
+import dev.fencing.run.config.FailOn;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -1,6 +1,6 @@
 package dev.fencing.cli;
 
-import dev.fencing.database.run.LiveDatabase;
+import dev.fencing.run.database.LiveDatabase;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -1,9 +1,9 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.Misspellings;
+import dev.fencing.finding.Rule;
 import dev.fencing.report.HelpPage;
-import dev.fencing.rule.Rule;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.Misspellings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

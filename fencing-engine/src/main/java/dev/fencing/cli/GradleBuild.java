@@ -1,21 +1,21 @@
 package dev.fencing.cli;
 
 import dev.fencing.baseline.BaselineFile;
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.Controls;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.Locations;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.ModuleConfig.Role;
-import dev.fencing.driver.TableIndexes;
-import dev.fencing.driver.UsualPlaces;
-import dev.fencing.driver.UsualPlaces.ModuleFolder;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.FindingOptions;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.InputPaths;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleConfig.Role;
+import dev.fencing.run.config.UsualPlaces;
+import dev.fencing.run.config.UsualPlaces.ModuleFolder;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -151,14 +151,14 @@ final class GradleBuild {
                         List.of(),
                         project.classes(),
                         true),
-                new TableIndexes(List.of(), project.libraries(), Declarations.none(), project.unresolved()),
+                new ExternalDeclarations(List.of(), project.libraries(), Declarations.none(), project.unresolved()),
                 option("dialect").orElse("auto"),
                 project.release(),
                 option("encoding").or(project::encoding).orElse("UTF-8"),
                 option("baseline").map(name -> path("baseline", name).toString()),
                 projects.size() == 1,
                 allowEmpty,
-                Controls.parse(list("severities"), list("excludes")),
+                FindingOptions.parse(list("severities"), list("excludes")),
                 FrontEnd.GRADLE);
     }
 
@@ -176,15 +176,15 @@ final class GradleBuild {
     }
 
     /** The driver is often in a project that uses the one with the migrations, or in none that is related to it. */
-    private Dependencies dependencies(String name) {
-        Dependencies related = dependencies(projects.stream()
+    private RuntimeLibraries dependencies(String name) {
+        RuntimeLibraries related = dependencies(projects.stream()
                 .filter(each -> each.name().equals(name) || each.used().contains(name))
                 .toList());
         return related.hasDriver() ? related : dependencies(projects);
     }
 
-    private static Dependencies dependencies(List<GradleProject> some) {
-        return Dependencies.ofJars(flat(some, GradleProject::libraries), flat(some, GradleProject::testLibraries));
+    private static RuntimeLibraries dependencies(List<GradleProject> some) {
+        return RuntimeLibraries.ofJars(flat(some, GradleProject::libraries), flat(some, GradleProject::testLibraries));
     }
 
     private String group(GradleProject project) {
@@ -210,7 +210,7 @@ final class GradleBuild {
         if (name.isBlank()) {
             throw new ConfigurationException("The option fencing." + option + " has an empty entry: remove it.");
         }
-        return Locations.resolved("fencing." + option, name, root());
+        return InputPaths.resolved("fencing." + option, name, root());
     }
 
     private List<String> list(String name) {

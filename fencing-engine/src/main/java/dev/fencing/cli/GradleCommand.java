@@ -1,29 +1,29 @@
 package dev.fencing.cli;
 
-import dev.fencing.baseline.run.BaselineRun;
-import dev.fencing.database.run.DatabaseRun;
-import dev.fencing.database.run.EpochResetRun;
-import dev.fencing.database.run.JobsRun;
-import dev.fencing.database.run.LeaseSettings;
-import dev.fencing.database.run.LiveDatabase;
-import dev.fencing.driver.BuildRun;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FailOn;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.GeneratedSources;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.Outputs;
-import dev.fencing.driver.SurveyRun;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
 import dev.fencing.report.BuildReport;
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.ModuleReport;
 import dev.fencing.report.Report;
 import dev.fencing.report.SarifReport;
-import dev.fencing.table.DeclarationException;
+import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.check.BuildRun;
+import dev.fencing.run.check.GeneratedSources;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FailOn;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ReportFiles;
+import dev.fencing.run.database.DatabaseRun;
+import dev.fencing.run.database.EpochResetRun;
+import dev.fencing.run.database.JobsRun;
+import dev.fencing.run.database.LeaseSettings;
+import dev.fencing.run.database.LiveDatabase;
+import dev.fencing.run.migration.MigrationOptions;
+import dev.fencing.run.migration.MigrationRun;
+import dev.fencing.run.survey.SurveyRun;
+import dev.fencing.sql.tables.DeclarationException;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -125,7 +125,7 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
                     .toList();
             GeneratedSources.warning(generated, () -> modules, this::print).ifPresent(this::warn);
         }
-        Outputs outputs = outputs("fencing.sarif", "index.html");
+        ReportFiles outputs = outputs("fencing.sarif", "index.html");
         outputs.write(new BuildReport(build.required("title"), parts), Main.version());
         outputs.writeInputs(reports.values());
         return finish(failures, outputs);
@@ -144,7 +144,7 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
                 .flatMap(report -> report.coverage().inputs().stream())
                 .allMatch(input -> input.status() != Coverage.Status.UNREAD && isIn(shown, input.path()));
         if (isComplete) {
-            Outputs.write(
+            ReportFiles.write(
                     Path.of(build.required("readList")),
                     paths.stream().map(Path::toString).collect(Collectors.joining("\n")));
         }
@@ -162,7 +162,7 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
             report = DatabaseRun.of(build.modules(), new LiveDatabase(drivers, url, build.option("user"), password()));
         }
         print(report, "");
-        Outputs outputs = outputs("database.sarif", "database.html");
+        ReportFiles outputs = outputs("database.sarif", "database.html");
         outputs.write(report, build.required("title"), Main.version());
         return finish(threshold.fails(report) ? List.of(threshold.verdict(report)) : List.of(), outputs);
     }
@@ -201,7 +201,7 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
         return DatabaseOptions.orFromEnvironment(build.option("password"));
     }
 
-    private int finish(List<String> failures, Outputs outputs) {
+    private int finish(List<String> failures, ReportFiles outputs) {
         String report = "Report: " + outputs.html();
         if (failures.isEmpty()) {
             print(report);
@@ -215,9 +215,9 @@ record GradleCommand(GradleBuild build, Terminal terminal) {
         return FailOn.named(build.option("failOn").orElse("error"));
     }
 
-    private Outputs outputs(String sarif, String html) {
+    private ReportFiles outputs(String sarif, String html) {
         Path folder = Path.of(build.required("reports"));
-        return new Outputs(
+        return new ReportFiles(
                 folder.resolve(sarif),
                 folder.resolve(html),
                 build.option("junit").map(build.root()::resolve),

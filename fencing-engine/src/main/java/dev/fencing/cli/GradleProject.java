@@ -1,7 +1,7 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.UsualPlaces;
 import dev.fencing.input.file.FileTree;
+import dev.fencing.run.config.UsualPlaces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

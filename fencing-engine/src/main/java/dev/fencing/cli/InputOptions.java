@@ -1,13 +1,13 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.Controls;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.Locations;
-import dev.fencing.driver.TableIndexes;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.FindingOptions;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.InputPaths;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +111,7 @@ final class InputOptions {
     InputOptions withUsualResources(Path folder) {
         if (resources.isEmpty()) {
             resources = paths.stream()
-                    .map(name -> Locations.resolved("path", name, folder))
+                    .map(name -> InputPaths.resolved("path", name, folder))
                     .flatMap(path -> Stream.iterate(path, Objects::nonNull, Path::getParent)
                             .map(each -> each.resolve(USUAL_RESOURCES))
                             .filter(root -> root.startsWith(path) || path.startsWith(root)))
@@ -161,14 +161,14 @@ final class InputOptions {
                 List.of(),
                 discovered,
                 project,
-                new TableIndexes(List.of(), libraries(folder)),
+                new ExternalDeclarations(List.of(), libraries(folder)),
                 dialect,
                 release.map(OptionalInt::of).orElse(OptionalInt.empty()),
                 encoding,
                 baseline,
                 complete,
                 false,
-                Controls.parse(severities, excludes),
+                FindingOptions.parse(severities, excludes),
                 FrontEnd.COMMAND_LINE);
     }
 
@@ -181,7 +181,7 @@ final class InputOptions {
     }
 
     private static Path existing(Path folder, String what, String name) {
-        Path path = Locations.resolved(what, name, folder);
+        Path path = InputPaths.resolved(what, name, folder);
         if (name.isBlank() || !Files.exists(path)) {
             throw new ConfigurationException("The " + what + " '" + name + "' does not exist: correct or remove it.");
         }

@@ -1,7 +1,7 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.table.DeclarationException;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.sql.tables.DeclarationException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.migration.MigrationOptions;
+import dev.fencing.run.migration.MigrationRun;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -60,7 +60,7 @@ final class MigrationCommand extends Subcommand {
         MigrationOptions options =
                 MigrationOptions.of(guardMode, guardTables, existingTables).removing(removeGuards, List.of());
         CheckConfig config = input.withUsualResources(folder()).config(folder());
-        Dependencies dependencies = Dependencies.ofJars(
+        RuntimeLibraries dependencies = RuntimeLibraries.ofJars(
                 input.libraries(folder()), InputOptions.entries(folder(), "--test-class-path", testClassPath));
         MigrationRun.of(
                         List.of(new BuildModule(config, () -> dependencies)),

@@ -1,14 +1,14 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FailOn;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.Outputs;
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.HtmlReport;
 import dev.fencing.report.JUnitReport;
 import dev.fencing.report.Report;
 import dev.fencing.report.SarifReport;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FailOn;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.ReportFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +84,7 @@ final class ReportOptions {
     }
 
     private static void write(Path folder, Terminal terminal, Path file, String text) {
-        Outputs.write(folder.resolve(file), text);
+        ReportFiles.write(folder.resolve(file), text);
         terminal.out().println("Wrote " + file);
     }
 }

@@ -1,8 +1,8 @@
 package dev.fencing.cli;
 
-import dev.fencing.driver.Locations;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.SurveyRun;
+import dev.fencing.run.config.InputPaths;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.survey.SurveyRun;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -39,14 +39,14 @@ final class SurveyCommand extends Subcommand {
         SurveyRun.publish(
                 List.of(ModuleConfig.alone(input.config(folder()))),
                 String.valueOf(folder().getFileName()),
-                Locations.resolved("--html file", html, folder()),
+                InputPaths.resolved("--html file", html, folder()),
                 terminal().out()::println);
         return Main.CLEAN;
     }
 
     /** Replaces a project's folder with its parts, because a test's helper would be taken for a claim or a writer. */
     private List<String> withoutTests(String name) throws IOException {
-        Path path = Locations.resolved("path", name, folder());
+        Path path = InputPaths.resolved("path", name, folder());
         if (name.isBlank() || !Files.isDirectory(path) || !hasTests(path)) {
             return List.of(name);
         }

@@ -1,10 +1,10 @@
 package dev.fencing.cli;
 
-import dev.fencing.database.run.DatabaseRun;
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.FailOn;
-import dev.fencing.driver.ModuleConfig;
 import dev.fencing.report.Report;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.FailOn;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.database.DatabaseRun;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.fencing.input;
 
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.util.List;
 import java.util.Optional;
 
@@ -101,7 +101,7 @@ final class DamagedText {
                         .lines()
                         .anyMatch(line ->
                                 line.indexOf('\uFFFD') >= 0 && !line.strip().startsWith("#"));
-            default -> Lexer.occursInCode('\uFFFD', SqlText.of(text), Dialects.named("auto"));
+            default -> Lexer.occursInCode('\uFFFD', SqlText.of(text), DialectNames.named("auto"));
         };
     }
 

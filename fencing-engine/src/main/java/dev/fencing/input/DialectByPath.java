@@ -1,11 +1,11 @@
 package dev.fencing.input;
 
 import dev.fencing.input.format.DialectChoice;
-import dev.fencing.rule.parse.DialectChooser;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.ScriptRunner;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sqlrules.parse.DialectChooser;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -61,8 +61,8 @@ public final class DialectByPath implements DialectChoice {
         Names names = byPath.computeIfAbsent(
                 path,
                 key -> new Names(
-                        named(DESCRIPTION.matcher(path).replaceFirst("")).map(Dialects::named),
-                        named(path).map(Dialects::named)));
+                        named(DESCRIPTION.matcher(path).replaceFirst("")).map(DialectNames::named),
+                        named(path).map(DialectNames::named)));
         return chooser.of(text, names.named(), names.mentioned(), runner);
     }
 

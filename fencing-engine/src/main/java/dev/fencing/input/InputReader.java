@@ -9,10 +9,10 @@ import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.MappingIncludes;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
-import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayReader;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.StatementText;
@@ -29,10 +29,10 @@ import dev.fencing.input.script.CodeStrings;
 import dev.fencing.input.script.ScriptIncludes;
 import dev.fencing.input.script.ShellStatements;
 import dev.fencing.input.script.ValueFiles;
-import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.java.values.strings.BootValues;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.MappedClass;
-import dev.fencing.text.BootValues;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -119,7 +119,7 @@ public final class InputReader {
         files.values().forEach(list -> list.forEach(ledger::analysed));
         List<TextFile> sqlAndJava = Stream.concat(of(FileKind.SQL).stream(), of(FileKind.JAVA).stream())
                 .toList();
-        List<List<Step>> histories = new ArrayList<>(flyway.histories(sqlAndJava));
+        List<List<MigrationStep>> histories = new ArrayList<>(flyway.histories(sqlAndJava));
         MigrationTools tools = new MigrationTools(
                 flyway.layout(sqlAndJava, List.copyOf(histories)),
                 liquibase.roots(),
@@ -277,7 +277,7 @@ public final class InputReader {
      * Returns the SQL that is not part of a Flyway or Liquibase migration: plain SQL files, SQL inside other scripts,
      * and the files that commands such as psql's {@code \i} or {@code psql -f} run.
      */
-    private List<SqlSource> scripts(List<List<Step>> histories, FlywayReader flyway, InitScripts init) {
+    private List<SqlSource> scripts(List<List<MigrationStep>> histories, FlywayReader flyway, InitScripts init) {
         Deque<SqlSource> pending = new ArrayDeque<>();
         histories.stream()
                 .flatMap(List::stream)

@@ -1,13 +1,13 @@
 package dev.fencing.input;
 
 import dev.fencing.input.file.InputLedger;
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.input.names.NameSettings;
-import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.MappedClass;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param names the settings that decide the real names of tables
  */
 public record Inputs(
-        List<List<Step>> histories,
+        List<List<MigrationStep>> histories,
         List<SqlSource> scripts,
         List<MapperStatement> statements,
         List<SqlSource> entityWrites,
@@ -76,7 +76,7 @@ public record Inputs(
 
     /** Returns the scripts, and then the SQL of the migrations. */
     public Stream<SqlSource> sql() {
-        return Stream.concat(scripts.stream(), Step.textsOf(histories));
+        return Stream.concat(scripts.stream(), MigrationStep.textsOf(histories));
     }
 
     /** Returns a copy with other sources, and with what then remains to be looked up or is unread. */

@@ -41,7 +41,7 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
     private final AtomicReference<String> output = new AtomicReference<>("");
 
     private volatile Process process;
-    private BlockingQueue<Frame> frames;
+    private BlockingQueue<ProcessMessage> frames;
     private CountDownLatch outputEnded;
     private boolean hasStarted;
     private boolean isAbandoned;
@@ -89,7 +89,7 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
                 Thread.currentThread().interrupt();
             }
         }
-        return failure.map(reason -> Values.encode(new Thrown(Thrown.Kind.CONFIGURATION, reason)));
+        return failure.map(reason -> ValueCodec.encode(new FailureReply(FailureReply.Kind.CONFIGURATION, reason)));
     }
 
     /** Ends the process, and returns why a request has gone unanswered, if one has. */
@@ -115,7 +115,7 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
         ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         String key = UUID.randomUUID().toString();
         String address = listener.getInetAddress().getHostAddress() + " " + listener.getLocalPort();
-        command.environment().put(Frame.SOCKET, address + " " + key);
+        command.environment().put(ProcessMessage.SOCKET, address + " " + key);
         Process started;
         try {
             started = command.start();
@@ -123,7 +123,7 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
             listener.close();
             throw cannotRun;
         }
-        BlockingQueue<Frame> received = new LinkedBlockingQueue<>();
+        BlockingQueue<ProcessMessage> received = new LinkedBlockingQueue<>();
         process = started;
         frames = received;
         outputEnded = new CountDownLatch(1);
@@ -140,12 +140,12 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
         // Missed heartbeats are counted, because a clock would go on while the whole build is suspended.
         int missed = 0;
         while (missed * HEARTBEAT_MILLIS < maxSilence.toMillis()) {
-            Frame frame = frames.poll(HEARTBEAT_MILLIS, TimeUnit.MILLISECONDS);
+            ProcessMessage frame = frames.poll(HEARTBEAT_MILLIS, TimeUnit.MILLISECONDS);
             if (frame == null) {
                 missed++;
                 continue;
             }
-            if (frame.kind() == Frame.Kind.END) {
+            if (frame.kind() == ProcessMessage.Kind.END) {
                 if (!outputEnded.await(EXIT_SECONDS, TimeUnit.SECONDS)
                         || !process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
                     throw new IOException("has closed its connection");
@@ -156,11 +156,11 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
             }
             hasStarted = true;
             missed = 0;
-            if (frame.kind() == Frame.Kind.REPLY) {
+            if (frame.kind() == ProcessMessage.Kind.REPLY) {
                 return Optional.of(frame.content());
-            } else if (frame.kind() == Frame.Kind.IDLE) {
+            } else if (frame.kind() == ProcessMessage.Kind.IDLE) {
                 return Optional.empty();
-            } else if (frame.kind() == Frame.Kind.LOG) {
+            } else if (frame.kind() == ProcessMessage.Kind.LOG) {
                 log.accept(new String(frame.content(), StandardCharsets.UTF_8));
             }
         }
@@ -178,7 +178,7 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
         }
     }
 
-    private void readFrames(ServerSocket listener, String key, BlockingQueue<Frame> frames) {
+    private void readFrames(ServerSocket listener, String key, BlockingQueue<ProcessMessage> frames) {
         try (listener;
                 Socket socket = listener.accept()) {
             DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -188,12 +188,12 @@ public final class AnalysisProcess implements BiFunction<byte[], Consumer<String
                 return;
             }
             while (true) {
-                frames.add(Frame.read(in));
+                frames.add(ProcessMessage.read(in));
             }
         } catch (IOException ended) {
             // The process has ended, and its exit code and output tell why.
         } finally {
-            frames.add(new Frame(Frame.Kind.END));
+            frames.add(new ProcessMessage(ProcessMessage.Kind.END));
         }
     }
 

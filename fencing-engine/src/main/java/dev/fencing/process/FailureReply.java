@@ -1,12 +1,12 @@
 package dev.fencing.process;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.table.DeclarationException;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.sql.tables.DeclarationException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 
 /** The reply to a request that has ended with an exception. */
-record Thrown(Kind kind, String message) {
+record FailureReply(Kind kind, String message) {
 
     enum Kind {
         CONFIGURATION,
@@ -15,22 +15,22 @@ record Thrown(Kind kind, String message) {
         INTERNAL
     }
 
-    static Thrown of(Throwable thrown) {
+    static FailureReply of(Throwable thrown) {
         if (thrown instanceof ConfigurationException) {
-            return new Thrown(Kind.CONFIGURATION, String.valueOf(thrown.getMessage()));
+            return new FailureReply(Kind.CONFIGURATION, String.valueOf(thrown.getMessage()));
         }
         if (thrown instanceof DeclarationException) {
-            return new Thrown(Kind.DECLARATION, String.valueOf(thrown.getMessage()));
+            return new FailureReply(Kind.DECLARATION, String.valueOf(thrown.getMessage()));
         }
         if (thrown instanceof MissingCheckException) {
-            return new Thrown(Kind.MISSING_CHECK, String.valueOf(thrown.getMessage()));
+            return new FailureReply(Kind.MISSING_CHECK, String.valueOf(thrown.getMessage()));
         }
         if (thrown instanceof OutOfMemoryError) {
-            return new Thrown(Kind.CONFIGURATION, "The check exceeds the heap limit. Raise -Xmx in MAVEN_OPTS.");
+            return new FailureReply(Kind.CONFIGURATION, "The check exceeds the heap limit. Raise -Xmx in MAVEN_OPTS.");
         }
         StringWriter trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));
-        return new Thrown(
+        return new FailureReply(
                 Kind.INTERNAL, "An internal error stopped Fencing: please report this stack trace.\n" + trace);
     }
 

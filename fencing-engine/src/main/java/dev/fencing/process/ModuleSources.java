@@ -1,9 +1,9 @@
 package dev.fencing.process;
 
-import dev.fencing.driver.ConfigurationException;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.source.JavaFile;
-import dev.fencing.source.SourceDeclarations;
+import dev.fencing.input.java.JavaFile;
+import dev.fencing.input.java.SourceDeclarations;
+import dev.fencing.run.config.ConfigurationException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.FileSystemLoopException;

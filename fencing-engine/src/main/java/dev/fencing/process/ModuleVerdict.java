@@ -1,8 +1,8 @@
 package dev.fencing.process;
 
-import dev.fencing.driver.FailOn;
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Report;
+import dev.fencing.run.config.FailOn;
 import java.util.List;
 import java.util.Optional;
 

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  * a thread dump or a crash.
  */
 @SuppressWarnings("ArrayRecordComponent") // Frames are never compared.
-record Frame(Kind kind, byte[] content) {
+record ProcessMessage(Kind kind, byte[] content) {
 
     /** The environment variable with the socket's address and port, and a key that the process sends first. */
     static final String SOCKET = "FENCING_REPLIES";
@@ -24,7 +24,7 @@ record Frame(Kind kind, byte[] content) {
         END
     }
 
-    Frame(Kind kind) {
+    ProcessMessage(Kind kind) {
         this(kind, new byte[0]);
     }
 
@@ -37,10 +37,10 @@ record Frame(Kind kind, byte[] content) {
                 .array();
     }
 
-    static Frame read(DataInputStream in) throws IOException {
+    static ProcessMessage read(DataInputStream in) throws IOException {
         Kind kind = Kind.values()[in.readByte()];
         byte[] content = new byte[in.readInt()];
         in.readFully(content);
-        return new Frame(kind, content);
+        return new ProcessMessage(kind, content);
     }
 }

@@ -1,17 +1,17 @@
 package dev.fencing.process;
 
-import dev.fencing.baseline.run.BaselineRun;
-import dev.fencing.driver.BuildRun;
-import dev.fencing.driver.FailOn;
-import dev.fencing.driver.GeneratedSources;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.Outputs;
-import dev.fencing.driver.SurveyRun;
-import dev.fencing.driver.UncheckedOutput;
 import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.java.SourceDeclarations;
 import dev.fencing.report.BuildReport;
 import dev.fencing.report.ModuleReport;
-import dev.fencing.source.SourceDeclarations;
+import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.check.BuildRun;
+import dev.fencing.run.check.GeneratedSources;
+import dev.fencing.run.check.UncheckedOutput;
+import dev.fencing.run.config.FailOn;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ReportFiles;
+import dev.fencing.run.survey.SurveyRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
- * A piece of a goal's work that needs nothing from Maven. A request and its result are {@linkplain Values plain
+ * A piece of a goal's work that needs nothing from Maven. A request and its result are {@linkplain ValueCodec plain
  * values}, so the same code runs within Maven and in another process.
  *
  * @param <R> the type of the result
@@ -95,7 +95,7 @@ public sealed interface Request<R> {
     }
 
     /** Writes a module's own reports. */
-    record WriteModuleReport(String key, String module, Outputs outputs, String title, String version)
+    record WriteModuleReport(String key, String module, ReportFiles outputs, String title, String version)
             implements Request<Boolean> {
         @Override
         public Boolean run(Context context) {
@@ -116,7 +116,7 @@ public sealed interface Request<R> {
     }
 
     /** Writes the merged reports, and returns their summary. */
-    record WriteBuildReport(BuildReport report, Outputs outputs, String version) implements Request<String> {
+    record WriteBuildReport(BuildReport report, ReportFiles outputs, String version) implements Request<String> {
         @Override
         public String run(Context context) {
             outputs.write(report, version);

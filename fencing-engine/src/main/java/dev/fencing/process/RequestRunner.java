@@ -1,7 +1,7 @@
 package dev.fencing.process;
 
-import dev.fencing.driver.BuildRun;
-import dev.fencing.driver.ConfigurationException;
+import dev.fencing.run.check.BuildRun;
+import dev.fencing.run.config.ConfigurationException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** Runs requests in an {@link AnalysisProcess} if there is one, and otherwise in this JVM. */
-public final class Analysis {
+public final class RequestRunner {
 
     private final Optional<BiFunction<byte[], Consumer<String>, Optional<byte[]>>> process;
     private final Map<String, BuildRun> runs = new ConcurrentHashMap<>();
@@ -17,12 +17,12 @@ public final class Analysis {
     /** The last check for each key, to be repeated if its process has ended in the meantime. */
     private final Map<String, Request.Check> checks = new ConcurrentHashMap<>();
 
-    public Analysis(Optional<BiFunction<byte[], Consumer<String>, Optional<byte[]>>> process) {
+    public RequestRunner(Optional<BiFunction<byte[], Consumer<String>, Optional<byte[]>>> process) {
         this.process = process;
     }
 
-    public static Analysis inThisJvm() {
-        return new Analysis(Optional.empty());
+    public static RequestRunner inThisJvm() {
+        return new RequestRunner(Optional.empty());
     }
 
     /** Runs a request that prints nothing. */
@@ -54,12 +54,12 @@ public final class Analysis {
 
     @SuppressWarnings("unchecked") // The process has run this very request.
     private <R> R runOnce(Request<R> request, Consumer<String> log) {
-        Optional<Object> reply = process.flatMap(other -> other.apply(Values.encode(request), log))
-                .map(Values::decode);
+        Optional<Object> reply = process.flatMap(other -> other.apply(ValueCodec.encode(request), log))
+                .map(ValueCodec::decode);
         if (reply.isEmpty()) {
             return request.run(new Request.Context(runs, log));
         }
-        if (reply.get() instanceof Thrown thrown) {
+        if (reply.get() instanceof FailureReply thrown) {
             throw thrown.exception();
         }
         return (R) reply.get();

@@ -30,7 +30,8 @@ public final class RequestServer {
     private final OutputStream out;
     private final BlockingQueue<byte[]> requests = new LinkedBlockingQueue<>();
     private final Request.Context context = new Request.Context(
-            new HashMap<>(), line -> send(new Frame(Frame.Kind.LOG, line.getBytes(StandardCharsets.UTF_8)).bytes()));
+            new HashMap<>(),
+            line -> send(new ProcessMessage(ProcessMessage.Kind.LOG, line.getBytes(StandardCharsets.UTF_8)).bytes()));
 
     private RequestServer(OutputStream out) {
         this.out = out;
@@ -45,12 +46,13 @@ public final class RequestServer {
         AnalysisProcess.inBackground("fencing-requests", server::readRequests);
         AnalysisProcess.inBackground("fencing-heartbeat", server::sendHeartbeats);
         server.answerUntilIdle();
-        server.send(new Frame(Frame.Kind.IDLE).bytes());
+        server.send(new ProcessMessage(ProcessMessage.Kind.IDLE).bytes());
         Runtime.getRuntime().halt(0);
     }
 
     private static OutputStream connect() throws IOException {
-        String[] replies = Objects.requireNonNull(System.getenv(Frame.SOCKET)).split(" ", -1);
+        String[] replies =
+                Objects.requireNonNull(System.getenv(ProcessMessage.SOCKET)).split(" ", -1);
         Socket socket = new Socket(Proxy.NO_PROXY);
         socket.setTcpNoDelay(true);
         socket.connect(new InetSocketAddress(replies[0], Integer.parseInt(replies[1])), CONNECT_MILLIS);
@@ -67,16 +69,16 @@ public final class RequestServer {
                 return;
             }
             long start = System.nanoTime();
-            send(new Frame(Frame.Kind.REPLY, answer(request)).bytes());
+            send(new ProcessMessage(ProcessMessage.Kind.REPLY, answer(request)).bytes());
             idleMillis = Math.max(idleMillis, IDLE_FACTOR * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
         }
     }
 
     private byte[] answer(byte[] request) {
         try {
-            return Values.encode(((Request<?>) Values.decode(request)).run(context));
+            return ValueCodec.encode(((Request<?>) ValueCodec.decode(request)).run(context));
         } catch (RuntimeException | Error thrown) {
-            return Values.encode(Thrown.of(thrown));
+            return ValueCodec.encode(FailureReply.of(thrown));
         }
     }
 
@@ -97,7 +99,7 @@ public final class RequestServer {
     }
 
     private void sendHeartbeats() {
-        byte[] heartbeat = new Frame(Frame.Kind.HEARTBEAT).bytes();
+        byte[] heartbeat = new ProcessMessage(ProcessMessage.Kind.HEARTBEAT).bytes();
         try {
             while (true) {
                 send(heartbeat);

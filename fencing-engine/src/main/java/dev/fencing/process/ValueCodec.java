@@ -1,7 +1,7 @@
 package dev.fencing.process;
 
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableIndex;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableIndex;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Copies plain values between two JVMs that run the same release: records, enums, collections and the types in
  * {@link Kind}. Setting up a JSON mapper would take longer in each JVM than all the copying does.
  */
-final class Values {
+final class ValueCodec {
 
     private enum Kind {
         STRING,
@@ -53,7 +53,7 @@ final class Values {
 
     private record RecordType(Constructor<?> constructor, List<Method> accessors) {}
 
-    private Values() {}
+    private ValueCodec() {}
 
     static byte[] encode(Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

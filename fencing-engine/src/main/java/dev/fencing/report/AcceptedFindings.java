@@ -1,8 +1,8 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.Indirection;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.Indirection;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

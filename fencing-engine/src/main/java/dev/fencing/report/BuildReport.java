@@ -31,7 +31,8 @@ public record BuildReport(String title, List<ModuleReport> modules) {
         String findings = FindingRow.summary(findings());
         return unchecked().isEmpty()
                 ? findings
-                : "incomplete, " + Counted.of(unchecked().size(), "module") + " not checked; " + findings + " so far";
+                : "incomplete, " + CountPhrases.of(unchecked().size(), "module") + " not checked; " + findings
+                        + " so far";
     }
 
     List<ModuleReport> unchecked() {

@@ -1,7 +1,7 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.Interleaving;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.Interleaving;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

@@ -1,9 +1,9 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -4,12 +4,12 @@ import static dev.fencing.report.Printable.oneLine;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.allowance.Offer;
-import dev.fencing.rule.result.PrintedFixes;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.sqlrules.allowance.AssumptionOffer;
+import dev.fencing.sqlrules.result.PrintedFixes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -82,9 +82,9 @@ public final class ConsoleReport {
         if (!report.stale().isEmpty()) {
             messages.add(new Message(
                     Level.WARNING,
-                    oneLine("The baseline lists " + Counted.of(new Baseline(report.stale()).size(), "finding")
+                    oneLine("The baseline lists " + CountPhrases.of(new Baseline(report.stale()).size(), "finding")
                             + " no longer found in "
-                            + Counted.list(
+                            + CountPhrases.list(
                                     report.stale().stream()
                                             .map(BaselineEntry::path)
                                             .distinct()
@@ -98,7 +98,7 @@ public final class ConsoleReport {
         if (old > 0) {
             messages.add(new Message(
                     Level.WARNING,
-                    "The baseline lists " + Counted.of(old, "finding")
+                    "The baseline lists " + CountPhrases.of(old, "finding")
                             + " in an old format, which can miss a new job or a changed statement, and can fail after a refactoring. Convert it with "
                             + pruneCommand + "."));
         }
@@ -167,10 +167,10 @@ public final class ConsoleReport {
         int inFiles = byUrgency.getOrDefault(Urgency.SQL_FILE, List.of()).size();
         List<String> parts = new ArrayList<>();
         if (unused > 0) {
-            parts.add(Counted.of(unused, "error") + " in code that nothing is seen to call");
+            parts.add(CountPhrases.of(unused, "error") + " in code that nothing is seen to call");
         }
         if (inFiles > 0) {
-            parts.add(Counted.of(inFiles, "error") + " in migrations or SQL files");
+            parts.add(CountPhrases.of(inFiles, "error") + " in migrations or SQL files");
         }
         boolean hasOthers = byUrgency.containsKey(Urgency.JOB) || byUrgency.containsKey(Urgency.OTHER);
         return parts.isEmpty()
@@ -198,8 +198,9 @@ public final class ConsoleReport {
                             .distinct()
                             .toList();
                     Stream<String> lines = Stream.of(
-                                    Stream.of("An assumption can settle " + Counted.list(errors, MAX_LISTED) + "."),
-                                    same.stream().map(Offer::question),
+                                    Stream.of(
+                                            "An assumption can settle " + CountPhrases.list(errors, MAX_LISTED) + "."),
+                                    same.stream().map(AssumptionOffer::question),
                                     Stream.of(same.get(0).advice()))
                             .flatMap(each -> each);
                     return new Message(
@@ -218,13 +219,13 @@ public final class ConsoleReport {
         StringBuilder text = new StringBuilder(oneLine("also: " + others.size() + " more "
                 + others.get(0).rule().id() + " findings "
                 + Cause.of(others.get(0)).describe() + ", in "
-                + Counted.of(byFile.size(), "file") + ":"));
+                + CountPhrases.of(byFile.size(), "file") + ":"));
         byFile.entrySet().stream()
                 .limit(MAX_LISTED)
                 .forEach(file -> text.append("\n        ")
-                        .append(oneLine(file.getKey() + ":" + Counted.list(lines(file.getValue()), MAX_LISTED))));
+                        .append(oneLine(file.getKey() + ":" + CountPhrases.list(lines(file.getValue()), MAX_LISTED))));
         if (byFile.size() > MAX_LISTED) {
-            text.append("\n        and ").append(Counted.of(byFile.size() - MAX_LISTED, "more file"));
+            text.append("\n        and ").append(CountPhrases.of(byFile.size() - MAX_LISTED, "more file"));
         }
         return text.toString();
     }
@@ -250,14 +251,14 @@ public final class ConsoleReport {
         List<Integer> lines = lines(others);
         return oneLine("also: " + others.size() + " more " + first.rule().id() + " findings"
                 + first.table().map(table -> " for " + table).orElse("") + " in this file, on "
-                + (lines.size() == 1 ? "line " : "lines ") + Counted.list(lines, MAX_LISTED));
+                + (lines.size() == 1 ? "line " : "lines ") + CountPhrases.list(lines, MAX_LISTED));
     }
 
     private static String text(ReportedFinding reported, PrintedFixes fixes, UnaryOperator<String> explainCommand) {
         Place place = reported.place();
-        StringBuilder text = new StringBuilder(
-                oneLine(place + ": " + reported.severity().name().toLowerCase(Locale.ROOT) + ": ["
-                        + reported.rule().id() + "] " + Offer.message(reported.finding(), reported.offers())));
+        StringBuilder text = new StringBuilder(oneLine(place + ": "
+                + reported.severity().name().toLowerCase(Locale.ROOT) + ": ["
+                + reported.rule().id() + "] " + AssumptionOffer.message(reported.finding(), reported.offers())));
         if (!place.source().isBlank()) {
             text.append('\n')
                     .append(Printable.withCaret(place.source(), place.sourceColumn())
@@ -283,7 +284,7 @@ public final class ConsoleReport {
                 .forEach(each -> text.append("\n  related: ")
                         .append(oneLine(each.place() + ": " + JoinedFindings.labelOfFollower(each) + ".")));
         if (followers.size() > MAX_LISTED) {
-            text.append("\n  related: ").append(Counted.of(followers.size() - MAX_LISTED, "more place"));
+            text.append("\n  related: ").append(CountPhrases.of(followers.size() - MAX_LISTED, "more place"));
         }
         return text.toString();
     }
@@ -297,12 +298,12 @@ public final class ConsoleReport {
         int unread = coverage.opaque().size() + coverage.unreadable();
         String unit = coverage.count(Coverage.Kind.DEFINITION) > 0 ? "definition" : "file";
         long total = writes.values().stream().mapToLong(Long::longValue).sum();
-        String findings = Counted.findings(
+        String findings = CountPhrases.findings(
                 report.errors(), report.warnings(), report.baselined().size());
-        return "Scanned " + coverage.scanned() + ": " + Counted.of(total, "write")
-                + " to " + Counted.of(coverage.tables().size(), "declared table")
+        return "Scanned " + coverage.scanned() + ": " + CountPhrases.of(total, "write")
+                + " to " + CountPhrases.of(coverage.tables().size(), "declared table")
                 + (writes.isEmpty() ? "" : statuses) + "; " + findings + "."
-                + (unread == 0 ? "" : " Could not fully read " + Counted.of(unread, unit) + ".")
+                + (unread == 0 ? "" : " Could not fully read " + CountPhrases.of(unread, unit) + ".")
                 + (coverage.lacksClassPath()
                         ? " Without a class path, calls into unknown libraries were not checked."
                         : "")

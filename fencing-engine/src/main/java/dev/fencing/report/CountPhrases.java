@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Formats counts and lists. */
-public final class Counted {
+public final class CountPhrases {
 
-    private Counted() {}
+    private CountPhrases() {}
 
     /** {@code 1 file}, {@code 2 files}, {@code no files}. */
     public static String of(long count, String noun) {

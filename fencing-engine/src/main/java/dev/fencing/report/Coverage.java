@@ -110,7 +110,7 @@ public record Coverage(
     public String scanned() {
         List<String> parts = Stream.of(Kind.values())
                 .filter(kind -> count(kind) > 0)
-                .map(kind -> Counted.of(count(kind), kind.noun))
+                .map(kind -> CountPhrases.of(count(kind), kind.noun))
                 .toList();
         if (parts.isEmpty()) {
             return "nothing";

@@ -1,6 +1,6 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.EntryPoint;
+import dev.fencing.finding.ReportedEntryPoint;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -9,11 +9,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A method from which a table is written, as a row of the report. */
-public record EntryPointRow(String table, String name, String kind, EntryPoint.Status status, String path, int line) {
+public record EntryPointRow(
+        String table, String name, String kind, ReportedEntryPoint.Status status, String path, int line) {
 
     private record Key(String table, String path, int line, String kind) {}
 
-    static EntryPointRow of(EntryPoint entry, Lines lines) {
+    static EntryPointRow of(ReportedEntryPoint entry, Lines lines) {
         return new EntryPointRow(
                 entry.table(),
                 Printable.clean(entry.name()),

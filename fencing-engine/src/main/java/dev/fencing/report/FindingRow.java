@@ -1,10 +1,10 @@
 package dev.fencing.report;
 
 import dev.fencing.baseline.earlier.LegacyFingerprints;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Offer;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.sqlrules.allowance.AssumptionOffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ record FindingRow(
         String legacyFingerprint,
         List<CallChain> chains,
         List<CallChain.Call> related,
-        List<Offer> offers,
+        List<AssumptionOffer> offers,
         List<Follower> followers) {
     /** A finding that only follows from this one. */
     record Follower(String path, int line, Rule rule) {}
@@ -66,9 +66,9 @@ record FindingRow(
                 .map(each -> List.of(CallChain.of(each, paths)))
                 .or(() -> finding.evidence().paths().map(each -> CallChain.of(each, paths, lines)))
                 .orElse(List.of());
-        List<Offer> offers = reported.offers().stream()
-                .map(each ->
-                        new Offer(each.premise(), paths.apply(each.path()), each.line(), each.fact(), each.advice()))
+        List<AssumptionOffer> offers = reported.offers().stream()
+                .map(each -> new AssumptionOffer(
+                        each.premise(), paths.apply(each.path()), each.line(), each.fact(), each.advice()))
                 .toList();
         List<Follower> followers = reported.followers().stream()
                 .map(each -> new Follower(
@@ -84,9 +84,9 @@ record FindingRow(
                 reported.severity(),
                 baselined,
                 Printable.clean(finding.table().orElse("")),
-                Printable.shortened(Offer.message(finding, reported.offers()), MAX_TEXT),
+                Printable.shortened(AssumptionOffer.message(finding, reported.offers()), MAX_TEXT),
                 Printable.shortened(finding.remedy().orElse(""), MAX_TEXT)
-                        + Printable.clean(Offer.describe(reported.offers())),
+                        + Printable.clean(AssumptionOffer.describe(reported.offers())),
                 Excerpt.of(path, reported.lines(), finding.start()),
                 reported.fingerprint().current(),
                 LegacyFingerprints.of(reported.fingerprint()),
@@ -141,7 +141,7 @@ record FindingRow(
     static String summary(List<FindingRow> rows) {
         Map<String, Long> counts =
                 rows.stream().collect(Collectors.groupingBy(FindingRow::label, Collectors.counting()));
-        return Counted.findings(
+        return CountPhrases.findings(
                 counts.getOrDefault("error", 0L),
                 counts.getOrDefault("warning", 0L),
                 counts.getOrDefault("baselined", 0L));

@@ -24,6 +24,6 @@ public record GuardStatus(List<String> observed, List<String> lines) {
     Optional<String> summary() {
         return observed.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Guards are not yet enforced on " + Counted.list(observed, MAX_LISTED) + ".");
+                : Optional.of("Guards are not yet enforced on " + CountPhrases.list(observed, MAX_LISTED) + ".");
     }
 }

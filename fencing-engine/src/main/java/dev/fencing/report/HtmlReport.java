@@ -1,7 +1,7 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.Severity;
+import dev.fencing.finding.JobStep;
+import dev.fencing.finding.Severity;
 import io.jstach.jstache.JStache;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -184,7 +184,7 @@ public final class HtmlReport {
         return byTable.entrySet().stream()
                 .map(each -> new TableEntries(
                         TableOverview.name(each.getKey()),
-                        Counted.of(each.getValue().size(), "entry point"),
+                        CountPhrases.of(each.getValue().size(), "entry point"),
                         each.getValue().stream().limit(perTable).toList(),
                         omitted(each.getValue().size(), perTable, "entry point")))
                 .toList();
@@ -237,6 +237,6 @@ public final class HtmlReport {
     private static Optional<String> omitted(int total, int shown, String noun) {
         return total <= shown
                 ? Optional.empty()
-                : Optional.of("Showing " + shown + " of " + Counted.of(total, noun) + ".");
+                : Optional.of("Showing " + shown + " of " + CountPhrases.of(total, noun) + ".");
     }
 }

@@ -1,6 +1,6 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
 import java.io.StringWriter;
 import java.util.EnumMap;
 import java.util.List;

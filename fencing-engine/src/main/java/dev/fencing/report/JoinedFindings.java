@@ -1,11 +1,11 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.Causality;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Offer;
-import dev.fencing.rule.result.RootCauses;
+import dev.fencing.finding.Causality;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.sqlrules.allowance.AssumptionOffer;
+import dev.fencing.sqlrules.result.RootCauses;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -77,7 +77,7 @@ public final class JoinedFindings {
     }
 
     private static ReportedFinding with(ReportedFinding cause, List<ReportedFinding> followers) {
-        List<Offer> offers = Stream.concat(Stream.of(cause), followers.stream())
+        List<AssumptionOffer> offers = Stream.concat(Stream.of(cause), followers.stream())
                 .flatMap(each -> each.offers().stream())
                 .distinct()
                 .toList();
@@ -143,14 +143,15 @@ public final class JoinedFindings {
                 .filter(line -> line != first.place().line())
                 .distinct()
                 .toList();
-        List<Offer> offers = same.stream().anyMatch(each -> each.offers().isEmpty())
-                ? List.of()
-                : same.stream()
-                        .flatMap(each -> each.offers().stream())
-                        .distinct()
-                        .toList();
+        List<AssumptionOffer> offers =
+                same.stream().anyMatch(each -> each.offers().isEmpty())
+                        ? List.of()
+                        : same.stream()
+                                .flatMap(each -> each.offers().stream())
+                                .distinct()
+                                .toList();
         String further = (isChange(first.finding()) ? "The same applies to " : "The same epoch is also used on ")
-                + (lines.size() == 1 ? "line " : "lines ") + Counted.list(lines, LISTED) + ".";
+                + (lines.size() == 1 ? "line " : "lines ") + CountPhrases.list(lines, LISTED) + ".";
         return new ReportedFinding(
                 lines.isEmpty() ? first.finding() : first.finding().adding(further),
                 first.severity(),

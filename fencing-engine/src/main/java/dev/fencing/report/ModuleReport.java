@@ -1,6 +1,6 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.JobStep;
+import dev.fencing.finding.JobStep;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -41,7 +41,7 @@ public final class OtherLanguages {
                         Optional.ofNullable(BY_EXTENSION.get(path.substring(path.lastIndexOf('.') + 1))).stream())
                 .collect(Collectors.groupingBy(language -> language, TreeMap::new, Collectors.counting()));
         return files.entrySet().stream()
-                .map(each -> Counted.of(each.getValue(), each.getKey() + " file"))
+                .map(each -> CountPhrases.of(each.getValue(), each.getKey() + " file"))
                 .reduce((one, other) -> one + " and " + other);
     }
 }

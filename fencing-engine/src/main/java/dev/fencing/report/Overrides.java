@@ -1,7 +1,7 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Severity;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Severity;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +46,7 @@ public record Overrides(Map<String, Severity> severities, Map<String, List<Strin
                                 .map(each -> "Excluded by " + each.getKey() + ": "
                                         + (each.getValue().isEmpty()
                                                 ? "no files"
-                                                : Counted.list(each.getValue(), MAX_FILES))
+                                                : CountPhrases.list(each.getValue(), MAX_FILES))
                                         + "."))
                 .map(Printable::clean)
                 .toList();

@@ -6,11 +6,11 @@ import dev.fencing.baseline.Fingerprints;
 import dev.fencing.baseline.SourceView;
 import dev.fencing.baseline.earlier.FollowedLinks;
 import dev.fencing.baseline.match.BaselineMatcher;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.JobStep;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.finding.Severity;
+import dev.fencing.finding.WriteSite;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -99,7 +99,7 @@ public record Report(
     }
 
     /** Adds the entry points. {@code texts} holds the text of each file by its path. */
-    public Report withEntryPoints(List<EntryPoint> found, Map<String, String> texts) {
+    public Report withEntryPoints(List<ReportedEntryPoint> found, Map<String, String> texts) {
         Function<String, Lines> lines = perFile(texts, (path, text) -> Lines.of(text));
         return new Report(
                 findings,

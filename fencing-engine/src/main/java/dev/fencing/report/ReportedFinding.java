@@ -1,10 +1,10 @@
 package dev.fencing.report;
 
 import dev.fencing.baseline.Fingerprint;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Offer;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.sqlrules.allowance.AssumptionOffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ public record ReportedFinding(
         Lines lines,
         Fingerprint fingerprint,
         List<ReportedFinding> repeats,
-        List<Offer> offers,
+        List<AssumptionOffer> offers,
         List<ReportedFinding> followers) {
 
     static final Comparator<ReportedFinding> ORDER = Comparator.comparing(
@@ -45,7 +45,7 @@ public record ReportedFinding(
         return finding.rule();
     }
 
-    public ReportedFinding explained(Finding reworded, List<Offer> settling) {
+    public ReportedFinding explained(Finding reworded, List<AssumptionOffer> settling) {
         return new ReportedFinding(reworded, severity, lines, fingerprint, repeats, settling, followers);
     }
 

@@ -1,6 +1,6 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.WriteSite;
 import java.util.Comparator;
 
 /** A write to a declared table, with its place in lines and columns. */

@@ -1,8 +1,8 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Offer;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.sqlrules.allowance.AssumptionOffer;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -191,7 +191,7 @@ public final class SarifReport {
         return fingerprint + ":" + seen.merge(path + "\n" + fingerprint, 1, Integer::sum);
     }
 
-    private void assumptions(List<Offer> offers) {
+    private void assumptions(List<AssumptionOffer> offers) {
         record Assumed(String premise, String path, int line) {}
         List<Assumed> distinct = offers.stream()
                 .map(each -> new Assumed(each.premise(), each.path(), each.line()))

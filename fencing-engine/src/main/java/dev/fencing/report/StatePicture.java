@@ -1,6 +1,6 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.JobStep;
+import dev.fencing.finding.JobStep;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

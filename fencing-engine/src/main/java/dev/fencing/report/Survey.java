@@ -1,13 +1,13 @@
 package dev.fencing.report;
 
+import dev.fencing.finding.SurveyedJob;
+import dev.fencing.finding.SurveyedJob.Form;
+import dev.fencing.finding.SurveyedJob.Guard;
+import dev.fencing.finding.SurveyedJob.Protection;
+import dev.fencing.finding.SurveyedJob.Written;
 import dev.fencing.report.SurveyedJobTable.Verdict;
-import dev.fencing.rule.SurveyedJob;
-import dev.fencing.rule.SurveyedJob.Form;
-import dev.fencing.rule.SurveyedJob.Guard;
-import dev.fencing.rule.SurveyedJob.Protection;
-import dev.fencing.rule.SurveyedJob.Written;
-import dev.fencing.rule.survey.InferredTable;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.survey.InferredTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -74,7 +74,7 @@ public record Survey(
         String notes() {
             String others = Stream.of(
                             table.isOfRequests() ? "requests" : "",
-                            otherJobs > 0 ? Counted.of(otherJobs, "other job") : "")
+                            otherJobs > 0 ? CountPhrases.of(otherJobs, "other job") : "")
                     .filter(each -> !each.isEmpty())
                     .collect(Collectors.joining(" and "));
             return written.form().label()
@@ -171,7 +171,7 @@ public record Survey(
                     .toList();
             return elsewhere.isEmpty() || claimed.isPresent()
                     ? ""
-                    : " The writes in " + Counted.list(elsewhere, LISTED)
+                    : " The writes in " + CountPhrases.list(elsewhere, LISTED)
                             + " can run on another thread, where a lease on " + job.name()
                             + " fences nothing.";
         }
@@ -258,7 +258,7 @@ public record Survey(
                             Map.entry("starts: ", job.starts()),
                             Map.entry("not understood: ", job.unclear()))
                     .filter(each -> !each.getValue().isEmpty())
-                    .map(each -> each.getKey() + Counted.list(each.getValue(), limit))
+                    .map(each -> each.getKey() + CountPhrases.list(each.getValue(), limit))
                     .toList();
         }
 
@@ -333,9 +333,9 @@ public record Survey(
     }
 
     String headline() {
-        return Counted.of(jobs.size(), "job") + " found, "
+        return CountPhrases.of(jobs.size(), "job") + " found, "
                 + jobs.stream().filter(each -> !each.uses().isEmpty()).count() + " with writes to "
-                + Counted.of(tables.size(), "table");
+                + CountPhrases.of(tables.size(), "table");
     }
 
     List<SurveyedJobTable> sureJobTables() {

@@ -60,8 +60,9 @@ public final class SurveyReport {
         }
         advised.stream()
                 .limit(LISTED_TABLES)
-                .forEach(each -> lines.add("  " + (each.table().isDeclared() ? each.name() + ", " : "")
-                        + each.declaration() + " // " + Counted.of(each.table().otherWriters(), "other writer")));
+                .forEach(each ->
+                        lines.add("  " + (each.table().isDeclared() ? each.name() + ", " : "") + each.declaration()
+                                + " // " + CountPhrases.of(each.table().otherWriters(), "other writer")));
         more("  ", advised.size() - LISTED_TABLES, "more table").ifPresent(lines::add);
         if (!advised.isEmpty() && survey.jobTables().isEmpty()) {
             lines.add("If your workers claim their jobs from one of these tables, see " + explain.apply("claim-tables")
@@ -73,7 +74,7 @@ public final class SurveyReport {
         more("", unsure.size() - LISTED_TABLES, "more such table").ifPresent(lines::add);
         if (!survey.unknownEntries().isEmpty()) {
             lines.add("These methods write tables, and may be jobs too: "
-                    + Counted.list(survey.unknownEntries(), LISTED_PARTS));
+                    + CountPhrases.list(survey.unknownEntries(), LISTED_PARTS));
         }
         survey.unread().stream().limit(LISTED_PARTS).forEach(each -> lines.add("Not read: " + each));
         more("", survey.unread().size() - LISTED_PARTS, "more unread input").ifPresent(lines::add);
@@ -102,11 +103,13 @@ public final class SurveyReport {
         List<String> written = survey.writtenWith(table);
         return written.isEmpty()
                 ? Stream.empty()
-                : Stream.of("its workers also write: " + Counted.list(written, limit));
+                : Stream.of("its workers also write: " + CountPhrases.list(written, limit));
     }
 
     private static Optional<String> more(String indent, int count, String noun) {
-        return count > 0 ? Optional.of(indent + "and " + Counted.of(count, noun) + " in the report") : Optional.empty();
+        return count > 0
+                ? Optional.of(indent + "and " + CountPhrases.of(count, noun) + " in the report")
+                : Optional.empty();
     }
 
     public static String html(Survey survey, String title) {

@@ -1,8 +1,8 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.survey.InferredTable;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.finding.JobStep;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sqlrules.survey.InferredTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -192,7 +192,7 @@ public record SurveyedJobTable(
                 claims.stream().filter(each -> !wrapped.contains(each)).toList();
         if (!wrapped.isEmpty()) {
             lines.add(
-                    "wrap " + Counted.list(wrapped, limit)
+                    "wrap " + CountPhrases.list(wrapped, limit)
                             + " in a @Transactional @ClaimStatement method of a bean, which tests the update count, reads the job again by its key, and returns it");
             lines.add(
                     "call that method outside any transaction, so that the claim commits before the work, and JPA returns no older copy of the job");
@@ -218,7 +218,7 @@ public record SurveyedJobTable(
             lines.add("Its primary key is unknown. Add all of its columns as keyColumns, unless it is id.");
         }
         if (!marked.isEmpty()) {
-            lines.add("put @ClaimStatement on: " + Counted.list(marked, limit));
+            lines.add("put @ClaimStatement on: " + CountPhrases.list(marked, limit));
         } else if (claims.isEmpty()) {
             lines.add("put @ClaimStatement on the method that runs the claim");
         }

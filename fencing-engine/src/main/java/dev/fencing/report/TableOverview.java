@@ -72,7 +72,7 @@ record TableOverview(int index, String name, boolean withoutEpochColumn, List<Co
     }
 
     String total() {
-        return Counted.of(counts.stream().mapToInt(Count::number).sum(), "write");
+        return CountPhrases.of(counts.stream().mapToInt(Count::number).sum(), "write");
     }
 
     int height() {
@@ -88,7 +88,7 @@ record TableOverview(int index, String name, boolean withoutEpochColumn, List<Co
         arrows.add(new Arrow(
                 label,
                 Printable.clean(
-                        Counted.list(files.stream().map(WriteGroup::path).toList(), MAX_ARROWS)),
+                        CountPhrases.list(files.stream().map(WriteGroup::path).toList(), MAX_ARROWS)),
                 status,
                 WriteGroup.total(files, status),
                 arrows.size() * ROW_HEIGHT + ROW_HEIGHT / 2));

@@ -1,10 +1,10 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
 import java.util.List;
 import java.util.stream.Stream;
 

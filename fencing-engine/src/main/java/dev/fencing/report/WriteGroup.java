@@ -1,6 +1,6 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.WriteSite;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

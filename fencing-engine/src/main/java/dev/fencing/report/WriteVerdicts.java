@@ -1,9 +1,9 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.finding.WriteSite;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;

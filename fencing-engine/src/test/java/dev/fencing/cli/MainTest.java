@@ -2,8 +2,8 @@ package dev.fencing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.table.TableIndex;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.tables.TableIndex;
+import dev.fencing.sql.tables.TableOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,12 +3,12 @@ package dev.fencing.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.Project;
-import dev.fencing.input.file.Step;
-import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.MappedClass;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -283,7 +283,7 @@ class InputReaderTest {
 
     private List<List<String>> histories(String location) {
         return read(location).histories().stream()
-                .map(h -> h.stream().map(Step::name).toList())
+                .map(h -> h.stream().map(MigrationStep::name).toList())
                 .toList();
     }
 

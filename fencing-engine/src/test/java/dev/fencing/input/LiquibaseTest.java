@@ -3,10 +3,10 @@ package dev.fencing.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.Project;
-import dev.fencing.input.file.Step;
-import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -150,8 +150,10 @@ class LiquibaseTest {
 
         Inputs inputs = read();
 
-        List<Step> history = inputs.histories().get(0);
-        assertThat(history).extracting(Step::name).containsExactly("db/changes.sql::ann:1", "db/changes.sql::bob:2");
+        List<MigrationStep> history = inputs.histories().get(0);
+        assertThat(history)
+                .extracting(MigrationStep::name)
+                .containsExactly("db/changes.sql::ann:1", "db/changes.sql::bob:2");
         assertThat(history.get(1).texts()).hasSize(2);
         assertThat(sourceOf("DELETE", history.get(1).texts().get(1))).isEqualTo(sql.indexOf("DELETE"));
         assertThat(inputs.undoing()).extracting(s -> s.text().text()).containsExactly("DROP TABLE stock;");

@@ -2,11 +2,11 @@ package dev.fencing.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.report.ConsoleReport.Message;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.fencing.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,14 +1,14 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +65,6 @@ final class Reports {
 
     private static StatementDigest digest(String text, int from) {
         int end = text.indexOf(';', from);
-        return StatementDigest.of(SqlText.of(text), from, end < 0 ? text.length() : end, Dialects.named("auto"));
+        return StatementDigest.of(SqlText.of(text), from, end < 0 ? text.length() : end, DialectNames.named("auto"));
     }
 }

@@ -7,11 +7,11 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.fencing.baseline.Baseline;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Offer;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.sqlrules.allowance.AssumptionOffer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -174,8 +174,9 @@ class SarifReportTest {
         List<CallChain.Call> calls =
                 List.of(new CallChain.Call("Job.run", "Job.java", 7), new CallChain.Call("Compiled.save", "", 0));
         List<CallChain> chains = List.of(new CallChain(calls, false), new CallChain(calls, true));
-        List<Offer> offers = List.of(
-                new Offer("SAME_JOB", "A.java", 4, "one fact", ""), new Offer("SAME_JOB", "A.java", 4, "another", ""));
+        List<AssumptionOffer> offers = List.of(
+                new AssumptionOffer("SAME_JOB", "A.java", 4, "one fact", ""),
+                new AssumptionOffer("SAME_JOB", "A.java", 4, "another", ""));
         String path = severity + "/" + baselined + "/A.java";
         return new FindingRow(
                 path,

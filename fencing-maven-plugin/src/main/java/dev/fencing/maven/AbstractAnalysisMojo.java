@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.process.Analysis;
+import dev.fencing.process.RequestRunner;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /** A goal that analyses all Java sources, which is worth a process of its own. */
@@ -11,7 +11,7 @@ abstract class AbstractAnalysisMojo extends AbstractFencingMojo {
     private boolean fork;
 
     @Override
-    final Analysis analysis() {
+    final RequestRunner analysis() {
         return AnalysisJvm.of(session(), plugin(), fork, getLog());
     }
 }

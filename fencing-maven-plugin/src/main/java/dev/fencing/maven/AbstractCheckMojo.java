@@ -1,14 +1,14 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FailOn;
-import dev.fencing.driver.GeneratedSources;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.Outputs;
-import dev.fencing.process.Analysis;
 import dev.fencing.process.ModuleVerdict;
 import dev.fencing.process.Request;
-import dev.fencing.table.DeclarationException;
+import dev.fencing.process.RequestRunner;
+import dev.fencing.run.check.GeneratedSources;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FailOn;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ReportFiles;
+import dev.fencing.sql.tables.DeclarationException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -129,7 +129,7 @@ abstract class AbstractCheckMojo extends AbstractAnalysisMojo {
         String execution = goals().execution().getExecutionId();
         String key = shared.id() + " " + execution + " " + policy();
         ModuleVerdict verdict;
-        Outputs own;
+        ReportFiles own;
         // Another module must not replace the kept check before this one's reports are written.
         synchronized (shared) {
             try {
@@ -165,7 +165,7 @@ abstract class AbstractCheckMojo extends AbstractAnalysisMojo {
     private ModuleVerdict verdict(Shared shared, String key, FailOn threshold) {
         // A run that cannot fail promises nothing, so it may go on without a library.
         ModuleConfig own = checkedModule(threshold != FailOn.NEVER);
-        Analysis analysis = analysis();
+        RequestRunner analysis = analysis();
         if (shared.runs().isEmpty()) {
             printUnchecked();
         }

@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.ConfigurationException;
+import dev.fencing.run.config.ConfigurationException;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;

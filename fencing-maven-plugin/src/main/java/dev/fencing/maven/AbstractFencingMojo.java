@@ -1,21 +1,21 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.Controls;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.Locations;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.ModuleConfig.Role;
-import dev.fencing.driver.Outputs;
-import dev.fencing.driver.TableIndexes;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
 import dev.fencing.input.file.Project;
-import dev.fencing.process.Analysis;
 import dev.fencing.process.ModuleVerdict;
+import dev.fencing.process.RequestRunner;
 import dev.fencing.report.ConsoleReport;
-import dev.fencing.table.DeclarationException;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.FindingOptions;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.InputPaths;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleConfig.Role;
+import dev.fencing.run.config.ReportFiles;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.sql.tables.DeclarationException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -200,8 +200,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     /** Returns where the goal's requests run. */
-    Analysis analysis() {
-        return Analysis.inThisJvm();
+    RequestRunner analysis() {
+        return RequestRunner.inThisJvm();
     }
 
     final PluginDescriptor plugin() {
@@ -300,13 +300,14 @@ abstract class AbstractFencingMojo extends AbstractMojo {
 
     private ModuleConfig module(Role role, ModulePom.Tables own, boolean complete, Consumer<String> warnings) {
         // Its process starts while Maven resolves the libraries.
-        Analysis analysis = analysis();
+        RequestRunner analysis = analysis();
         ProjectLayout layout = ProjectLayout.of(project, session);
         Reactor reactor = reactor();
         UsedModules used = UsedModules.of(project, reactor.modules());
         Properties commandLine = session.getUserProperties();
         String group = tableGroup == null ? new ModulePom(project).tableGroup(commandLine) : tableGroup;
-        TableIndexes libraries = role != Role.SKIPPED ? places(project).beside(used, complete) : TableIndexes.none();
+        ExternalDeclarations libraries =
+                role != Role.SKIPPED ? places(project).beside(used, complete) : ExternalDeclarations.none();
         // A goal named on the command line runs in every module, whatever their POMs say.
         boolean everywhere = goals().isFromCommandLine();
         CheckConfig config = new CheckConfig(
@@ -349,14 +350,14 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     /** Only a module that is checked fails for a wrong severity. */
-    private Controls controls(Role role) {
+    private FindingOptions controls(Role role) {
         try {
-            return Controls.parse(given(severities), given(excludes));
+            return FindingOptions.parse(given(severities), given(excludes));
         } catch (ConfigurationException wrong) {
             if (role == Role.CHECKED) {
                 throw wrong;
             }
-            return Controls.NONE;
+            return FindingOptions.NONE;
         }
     }
 
@@ -366,11 +367,11 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         return IntStream.range(0, modules.size())
                 .mapToObj(i -> new BuildModule(
                         modules.get(i),
-                        () -> i < checked.size() ? checked.get(i).dependencies() : Dependencies.NONE))
+                        () -> i < checked.size() ? checked.get(i).dependencies() : RuntimeLibraries.NONE))
                 .toList();
     }
 
-    private Dependencies dependencies() {
+    private RuntimeLibraries dependencies() {
         return ModuleDependencies.of(project, reactor().modules(), places(project)::libraries);
     }
 
@@ -379,7 +380,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     /** Prints a written report that is not merged with others, and fails if a finding reaches the threshold. */
-    final void publish(ModuleVerdict verdict, Outputs outputs) throws MojoFailureException {
+    final void publish(ModuleVerdict verdict, ReportFiles outputs) throws MojoFailureException {
         print(verdict);
         getLog().info("Report: " + outputs.html());
         getLog().info("SARIF: " + outputs.sarif());
@@ -416,7 +417,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     }
 
     /** Returns the module's report files, given their default names. */
-    final Outputs outputs(String sarifName, String htmlName) {
+    final ReportFiles outputs(String sarifName, String htmlName) {
         return ProjectLayout.of(project, session)
                 .outputs(
                         name -> Optional.ofNullable(
@@ -435,7 +436,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     /** Returns the configured file, or else the default one in the report folder. */
     final Path output(String option, @Nullable String named, String usual) {
         ProjectLayout layout = ProjectLayout.of(project, session);
-        return named == null ? layout.output().resolve(usual) : Locations.resolved(option, named, layout.folder());
+        return named == null ? layout.output().resolve(usual) : InputPaths.resolved(option, named, layout.folder());
     }
 
     /** Maven passes null for an empty entry. It is kept, so that it is reported as malformed. */

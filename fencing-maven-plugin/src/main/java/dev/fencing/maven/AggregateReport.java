@@ -1,11 +1,11 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.Outputs;
-import dev.fencing.process.Analysis;
 import dev.fencing.process.Request;
+import dev.fencing.process.RequestRunner;
 import dev.fencing.report.BuildReport;
 import dev.fencing.report.ModuleReport;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ReportFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ record AggregateReport(
         List<MavenProject> modules,
         String version,
         Log log,
-        Analysis analysis) {
+        RequestRunner analysis) {
 
     private static final String STOPPED =
             "The build stopped early. Run mvn fencing:check to check all modules without compiling.";
@@ -46,7 +46,7 @@ record AggregateReport(
     }
 
     /** Returns the files that the root's POM or the command line configures. */
-    Outputs outputs() {
+    ReportFiles outputs() {
         ModulePom pom = new ModulePom(root);
         return ProjectLayout.of(root, session)
                 .outputs(name -> pom.first(name, session.getUserProperties()), ProjectLayout.SARIF, ProjectLayout.HTML);
@@ -90,7 +90,7 @@ record AggregateReport(
             return analysis.run(request);
         } catch (ConfigurationException failed) {
             // If the process is lost, the build fails, and the previous report must not stay in place.
-            return Analysis.inThisJvm().run(request);
+            return RequestRunner.inThisJvm().run(request);
         }
     }
 

@@ -2,8 +2,8 @@ package dev.fencing.maven;
 
 import dev.fencing.cli.PluginMain;
 import dev.fencing.cli.TunedJvm;
-import dev.fencing.process.Analysis;
 import dev.fencing.process.AnalysisProcess;
+import dev.fencing.process.RequestRunner;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -48,14 +48,14 @@ final class AnalysisJvm {
     private AnalysisJvm() {}
 
     /** Returns the analysis of a session. The first goal that asks decides whether it has a process. */
-    static Analysis of(MavenSession session, PluginDescriptor plugin, boolean fork, Log log) {
+    static RequestRunner of(MavenSession session, PluginDescriptor plugin, boolean fork, Log log) {
         // Eclipse runs a goal at every save if the POM overrides the plugin's lifecycle mapping.
         boolean forks = fork && !session.getUserProperties().containsKey("m2e.version");
         synchronized (session.getRequest()) {
             return SessionState.of(
                     session,
-                    Analysis.class,
-                    () -> new Analysis(SessionState.of(
+                    RequestRunner.class,
+                    () -> new RequestRunner(SessionState.of(
                             session,
                             "process " + plugin.getVersion(),
                             () -> forks ? start(session, plugin, log) : Optional.empty())));

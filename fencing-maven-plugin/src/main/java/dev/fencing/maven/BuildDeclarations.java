@@ -1,11 +1,11 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.TableIndexes;
-import dev.fencing.process.Analysis;
-import dev.fencing.source.SourceDeclarations;
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
+import dev.fencing.input.java.SourceDeclarations;
+import dev.fencing.process.RequestRunner;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.apache.maven.project.MavenProject;
  */
 record BuildDeclarations(
         Reactor reactor,
-        Analysis analysis,
+        RequestRunner analysis,
         MavenProject project,
         String group,
         Properties commandLine,
@@ -34,7 +34,7 @@ record BuildDeclarations(
      *
      * @param own the table options of the running goal
      */
-    TableIndexes addTo(TableIndexes classPath, ModulePom.Tables own) {
+    ExternalDeclarations addTo(ExternalDeclarations classPath, ModulePom.Tables own) {
         if (project.getFile() == null) {
             return classPath;
         }
@@ -50,7 +50,7 @@ record BuildDeclarations(
             }
             indexes.addAll(new ModulePom(module).checkedInFolders());
         }
-        return new TableIndexes(
+        return new ExternalDeclarations(
                 indexes,
                 classPath.others(),
                 configured(own, annotated, visible),

@@ -1,10 +1,10 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.TableIndexes;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.sql.dialect.Drivers;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.sql.syntax.dialect.Drivers;
+import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,9 +31,9 @@ record DeclaringPlaces(
      * @param used the modules whose sources are read with the project's own
      * @param complete whether a library that cannot be resolved is an error
      */
-    TableIndexes beside(UsedModules used, boolean complete) {
+    ExternalDeclarations beside(UsedModules used, boolean complete) {
         if (project.getFile() == null) {
-            return TableIndexes.none();
+            return ExternalDeclarations.none();
         }
         Set<String> modules = reactor.names();
         Set<Path> built = new LinkedHashSet<>();
@@ -77,7 +77,7 @@ record DeclaringPlaces(
                 .filter(each -> !"test".equals(each.getScope()))
                 .forEach(each -> Drivers.database(each.getGroupId(), each.getArtifactId())
                         .ifPresent(drivers::add));
-        return new TableIndexes(
+        return new ExternalDeclarations(
                 List.copyOf(built),
                 List.copyOf(libraries),
                 Declarations.none(),
@@ -92,17 +92,17 @@ record DeclaringPlaces(
         }
         DependencyResolutionResult result = resolve(project);
         return result.getCollectionErrors().isEmpty()
-                && !new Dependencies(List.of(), libraries(result.getDependencies())).hasRuntime();
+                && !new RuntimeLibraries(List.of(), libraries(result.getDependencies())).hasRuntime();
     }
 
     /** Returns the libraries on a module's class path. */
-    List<Dependencies.Library> libraries(MavenProject module) {
+    List<RuntimeLibraries.Library> libraries(MavenProject module) {
         return libraries(dependencies(module).getResolvedDependencies());
     }
 
-    private static List<Dependencies.Library> libraries(List<Dependency> dependencies) {
+    private static List<RuntimeLibraries.Library> libraries(List<Dependency> dependencies) {
         return dependencies.stream()
-                .map(each -> new Dependencies.Library(
+                .map(each -> new RuntimeLibraries.Library(
                         each.getArtifact().getGroupId(),
                         each.getArtifact().getArtifactId(),
                         each.getScope().equals("test")))

@@ -1,10 +1,10 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.Outputs;
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardScript;
-import dev.fencing.guard.run.GuardRun;
-import dev.fencing.migration.run.MigrationOptions;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardScript;
+import dev.fencing.run.config.ReportFiles;
+import dev.fencing.run.guards.GuardRun;
+import dev.fencing.run.migration.MigrationOptions;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,8 +60,8 @@ final class GuardsMojo extends AbstractFencingMojo {
         Path undo = Optional.ofNullable(guardsUndo)
                 .map(named -> output("fencing.guardsUndo", named, ""))
                 .orElseGet(() -> GuardRun.undoBeside(install));
-        Outputs.write(install, script.install());
-        Outputs.write(undo, script.undo());
+        ReportFiles.write(install, script.install());
+        ReportFiles.write(undo, script.undo());
         getLog().info("Guards: " + install);
         getLog().info("Undo script: " + undo);
     }

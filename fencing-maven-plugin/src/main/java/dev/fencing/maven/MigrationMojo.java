@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.run.migration.MigrationOptions;
+import dev.fencing.run.migration.MigrationRun;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;

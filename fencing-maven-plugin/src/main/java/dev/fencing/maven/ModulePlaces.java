@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.UsualPlaces;
-import dev.fencing.driver.UsualPlaces.ModuleFolder;
+import dev.fencing.run.config.UsualPlaces;
+import dev.fencing.run.config.UsualPlaces.ModuleFolder;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.project.MavenProject;

@@ -1,9 +1,9 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.Encoding;
 import dev.fencing.input.file.FileTree;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
+import dev.fencing.run.config.Encoding;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.process.Analysis;
+import dev.fencing.process.RequestRunner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ final class NotLoaded {
             if (pom.generatedRoots().stream().anyMatch(Files::notExists)) {
                 parts.add("the sources that " + module.getArtifactId() + " has yet to generate");
             }
-            reactor.annotated(module, Analysis.inThisJvm())
+            reactor.annotated(module, RequestRunner.inThisJvm())
                     .unknownConstants()
                     .forEach(name -> parts.add("the constant " + name));
         }

@@ -1,9 +1,9 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.UsualPlaces;
 import dev.fencing.input.file.Glob;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
+import dev.fencing.run.config.UsualPlaces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.Locations;
-import dev.fencing.driver.Outputs;
 import dev.fencing.report.SarifReport;
+import dev.fencing.run.config.InputPaths;
+import dev.fencing.run.config.ReportFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -45,10 +45,10 @@ record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces
     }
 
     /** Returns the report files, given the options by parameter name and the default file names. */
-    Outputs outputs(Function<String, Optional<String>> options, String sarif, String html) {
+    ReportFiles outputs(Function<String, Optional<String>> options, String sarif, String html) {
         Function<String, Optional<Path>> file =
-                name -> options.apply(name).map(value -> Locations.resolved("fencing." + name, value, folder));
-        return new Outputs(
+                name -> options.apply(name).map(value -> InputPaths.resolved("fencing." + name, value, folder));
+        return new ReportFiles(
                 file.apply("sarif").orElse(output.resolve(sarif)),
                 file.apply("html").orElse(output.resolve(html)),
                 file.apply("junit"),

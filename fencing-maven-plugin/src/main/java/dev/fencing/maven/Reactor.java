@@ -1,10 +1,10 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.process.Analysis;
+import dev.fencing.input.java.SourceDeclarations;
 import dev.fencing.process.ModuleSources;
 import dev.fencing.process.Request;
-import dev.fencing.source.SourceDeclarations;
+import dev.fencing.process.RequestRunner;
+import dev.fencing.run.config.ConfigurationException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -94,7 +94,7 @@ final class Reactor {
     }
 
     /** What the annotations in a module's sources declare. */
-    SourceDeclarations annotated(MavenProject module, Analysis analysis) {
+    SourceDeclarations annotated(MavenProject module, RequestRunner analysis) {
         return annotated.computeIfAbsent(
                 name(module),
                 name -> analysis.run(new Request.ReadDeclarations(

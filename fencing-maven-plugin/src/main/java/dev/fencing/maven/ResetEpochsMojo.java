@@ -1,10 +1,10 @@
 package dev.fencing.maven;
 
-import dev.fencing.database.run.EpochResetRun;
-import dev.fencing.database.run.JobsRun;
-import dev.fencing.database.run.LeaseSettings;
-import dev.fencing.database.run.LiveDatabase;
-import dev.fencing.driver.ModuleConfig;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.database.EpochResetRun;
+import dev.fencing.run.database.JobsRun;
+import dev.fencing.run.database.LeaseSettings;
+import dev.fencing.run.database.LiveDatabase;
 import java.util.List;
 import java.util.Optional;
 import org.apache.maven.plugins.annotations.Mojo;

@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.ConfigurationException;
+import dev.fencing.run.config.ConfigurationException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package dev.fencing.maven;
 
-import dev.fencing.database.run.DatabaseRun;
-import dev.fencing.database.run.LiveDatabase;
-import dev.fencing.driver.FailOn;
-import dev.fencing.driver.Outputs;
 import dev.fencing.process.ModuleVerdict;
 import dev.fencing.report.Report;
+import dev.fencing.run.config.FailOn;
+import dev.fencing.run.config.ReportFiles;
+import dev.fencing.run.database.DatabaseRun;
+import dev.fencing.run.database.LiveDatabase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ final class VerifyDatabaseMojo extends AbstractDatabaseMojo {
         Optional<String> login = login();
         Optional<String> secret = secret();
         Report report = DatabaseRun.of(build(modules), new LiveDatabase(drivers(modules), url(), login, secret));
-        Outputs outputs = outputs("database.sarif", "database.html");
+        ReportFiles outputs = outputs("database.sarif", "database.html");
         outputs.write(report, ProjectLayout.title(project()), version());
         publish(ModuleVerdict.of(report, threshold), outputs);
     }

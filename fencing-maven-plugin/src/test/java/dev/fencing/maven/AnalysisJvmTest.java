@@ -3,18 +3,18 @@ package dev.fencing.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FailOn;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.TableIndexes;
-import dev.fencing.driver.TestConfig;
 import dev.fencing.input.file.Glob;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
-import dev.fencing.process.Analysis;
 import dev.fencing.process.AnalysisProcess;
 import dev.fencing.process.Request;
-import dev.fencing.table.TableOptions;
+import dev.fencing.process.RequestRunner;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.FailOn;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.sql.tables.TableOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -71,12 +71,13 @@ final class AnalysisJvmTest {
                         new Project(
                                 folder, List.of(resources), List.of(), List.of(), Map.of("table", "stock"), List.of()),
                         List.of())
-                .withDeclaring(new TableIndexes(List.of(), libraries, TableOptions.parse("stock", ""), List.of()))
+                .withDeclaring(
+                        new ExternalDeclarations(List.of(), libraries, TableOptions.parse("stock", ""), List.of()))
                 .build());
         ProcessBuilder noisy = command();
         noisy.command().add(1, "-verbose:class");
-        Analysis there = start(noisy);
-        Analysis here = Analysis.inThisJvm();
+        RequestRunner there = start(noisy);
+        RequestRunner here = RequestRunner.inThisJvm();
 
         for (Request<?> request : List.<Request<?>>of(
                 new Request.Check("key", List.of(module), FailOn.ERROR),
@@ -103,7 +104,7 @@ final class AnalysisJvmTest {
     @Test
     void mavensHeapLimitApplies() throws IOException {
         Files.writeString(folder.resolve("big.sql"), "UPDATE stock SET n = 0;\n".repeat(1_000_000));
-        Analysis small = start(command("-Xmx4g", "-Xmx16m", "-XX:+UseG1GC"));
+        RequestRunner small = start(command("-Xmx4g", "-Xmx16m", "-XX:+UseG1GC"));
 
         assertThatThrownBy(() -> small.run(check("big.sql")))
                 .hasMessageMatching("The check exceeds the heap limit of 1\\d MB.*MAVEN_OPTS.*");
@@ -114,7 +115,7 @@ final class AnalysisJvmTest {
         Files.writeString(
                 folder.resolve("Big.java"),
                 "class Big { String sql = \"UPDATE stock SET n = 0\"; int[] a = {" + "1,".repeat(120_000) + "}; }");
-        Analysis small = start(command("-Xmx32m"));
+        RequestRunner small = start(command("-Xmx32m"));
 
         assertThatThrownBy(() -> small.run(check("Big.java"))).hasMessageContainingAll("heap limit", "-Xmx");
     }
@@ -125,7 +126,7 @@ final class AnalysisJvmTest {
         ProcessBuilder command = command();
         command.command().add(1, "-Dfencing.idleMillis=3000");
         Request.Check check = check("clear.sql");
-        Analysis analysis = start(command);
+        RequestRunner analysis = start(command);
         assertThat(analysis.run(check)).isTrue();
         ProcessHandle child = children().get(0);
 
@@ -164,7 +165,7 @@ final class AnalysisJvmTest {
     void aLostProcessFailsEveryRequest(String signal, String message) throws Exception {
         ProcessBuilder command = command();
         command.command().add(1, "-XX:-CreateCoredumpOnCrash");
-        Analysis analysis = start(command, Duration.ofSeconds(signal.equals("STOP") ? 5 : 60));
+        RequestRunner analysis = start(command, Duration.ofSeconds(signal.equals("STOP") ? 5 : 60));
         awaitStart(analysis);
         ProcessHandle child = children().get(0);
         assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + child.pid())
@@ -185,7 +186,7 @@ final class AnalysisJvmTest {
 
     @Test
     void anInterruptEndsTheProcess() throws Exception {
-        Analysis analysis = start(command());
+        RequestRunner analysis = start(command());
         ProcessHandle child = children().get(0);
         Thread.currentThread().interrupt();
 
@@ -214,7 +215,7 @@ final class AnalysisJvmTest {
         Files.writeString(folder.resolve("clear.sql"), "UPDATE stock SET n = 0;");
         ProcessBuilder command = command();
         command.command().addAll(0, List.of("sh", "-c", "FENCING_REPLIES=\"${FENCING_REPLIES}x\" exec \"$@\"", "sh"));
-        Analysis analysis = start(command);
+        RequestRunner analysis = start(command);
 
         assertThat(analysis.run(check("clear.sql"))).isTrue();
         assertThat(warnings).singleElement().asString().contains("Another program has connected");
@@ -223,7 +224,7 @@ final class AnalysisJvmTest {
     @Test
     void thisJvmChecksIfTheOtherCannotStart() throws IOException {
         Files.writeString(folder.resolve("clear.sql"), "UPDATE stock SET n = 0;");
-        Analysis analysis = start(command("-Xmx1k"));
+        RequestRunner analysis = start(command("-Xmx1k"));
 
         assertThat(analysis.run(check("clear.sql"))).isTrue();
         assertThat(analysis.run(new Request.RequireSomething("key"))).isTrue();
@@ -231,7 +232,7 @@ final class AnalysisJvmTest {
         assertThat(started.get(0).end()).isEmpty();
     }
 
-    private static void awaitStart(Analysis analysis) {
+    private static void awaitStart(RequestRunner analysis) {
         assertThat(analysis.run(new Request.CheckGenerated(List.of(), List.of())))
                 .isEmpty();
     }
@@ -256,14 +257,14 @@ final class AnalysisJvmTest {
                 .directory(folder.toFile());
     }
 
-    private Analysis start(ProcessBuilder command) throws IOException {
+    private RequestRunner start(ProcessBuilder command) throws IOException {
         return start(command, Duration.ofMinutes(1));
     }
 
-    private Analysis start(ProcessBuilder command, Duration maxSilence) throws IOException {
+    private RequestRunner start(ProcessBuilder command, Duration maxSilence) throws IOException {
         AnalysisProcess process = new AnalysisProcess(command, maxSilence, warnings::add);
         started.add(process);
-        return new Analysis(Optional.of(process));
+        return new RequestRunner(Optional.of(process));
     }
 
     private static List<ProcessHandle> children() {

@@ -3,15 +3,15 @@ package dev.fencing.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.driver.DeclaredTables;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.ModuleConfig.Role;
-import dev.fencing.driver.TableIndexes;
-import dev.fencing.driver.TestConfig;
 import dev.fencing.input.file.Project;
-import dev.fencing.process.Analysis;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
+import dev.fencing.process.RequestRunner;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleConfig.Role;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -284,11 +284,16 @@ final class ReactorTest {
             ModulePom pom = new ModulePom(module);
             ModulePom.Tables own = pom.pluginTables(none).get(0);
             boolean isChecked = module.equals(project);
-            TableIndexes others = isChecked
+            ExternalDeclarations others = isChecked
                     ? new BuildDeclarations(
-                                    reactor, Analysis.inThisJvm(), module, pom.tableGroup(none), none, warnings::add)
-                            .addTo(TableIndexes.none(), own)
-                    : TableIndexes.none();
+                                    reactor,
+                                    RequestRunner.inThisJvm(),
+                                    module,
+                                    pom.tableGroup(none),
+                                    none,
+                                    warnings::add)
+                            .addTo(ExternalDeclarations.none(), own)
+                    : ExternalDeclarations.none();
             TestConfig config = TestConfig.in(folder)
                     .withTables(isChecked ? own.fenced() : "", isChecked ? own.claims() : "")
                     .withProject(Project.none(pom.folder()), pom.sourceRoots())
@@ -302,7 +307,9 @@ final class ReactorTest {
                     used.onlyInTests(),
                     isChecked ? Role.CHECKED : Role.LEFT_OUT));
         }
-        return DeclaredTables.of(build);
+        try (Build read = Build.complete(build)) {
+            return read.declarations(read.checked().get(0));
+        }
     }
 
     private static String plugin(String artifactId, String goal, String configuration) {

@@ -1,8 +1,8 @@
 package dev.fencing.baseline.earlier;
 
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package dev.fencing.baseline.earlier;
 import dev.fencing.baseline.EntityEntries;
 import dev.fencing.baseline.EntryHashes;
 import dev.fencing.baseline.Occurrence;
-import dev.fencing.rule.EntityOperations;
+import dev.fencing.finding.EntityOperations;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

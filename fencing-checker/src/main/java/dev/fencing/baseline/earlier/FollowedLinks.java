@@ -1,8 +1,8 @@
 package dev.fencing.baseline.earlier;
 
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.fencing.baseline.earlier;
 
 import dev.fencing.baseline.Fingerprint;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HexFormat;

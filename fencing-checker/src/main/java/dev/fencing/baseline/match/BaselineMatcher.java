@@ -12,10 +12,10 @@ import dev.fencing.baseline.earlier.LegacyMatcher;
 import dev.fencing.baseline.earlier.Reclassified;
 import dev.fencing.baseline.earlier.RecordedNames;
 import dev.fencing.baseline.match.Pairing.Pair;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -52,7 +52,7 @@ public final class BaselineMatcher {
 
     private final Baseline baseline;
     private final SourceView view;
-    private final Occurrences occurrences;
+    private final OccurrenceSplitter occurrences;
     private final Pairing pairing;
     private final LegacyMatcher legacy;
     private final Reclassified reclassified;
@@ -89,7 +89,7 @@ public final class BaselineMatcher {
         this.baseline = baseline;
         this.view = view;
         RecordedNames recorded = new RecordedNames(baseline, view);
-        this.occurrences = new Occurrences(names, recorded);
+        this.occurrences = new OccurrenceSplitter(names, recorded);
         this.pairing = new Pairing(current, view);
         this.legacy = new LegacyMatcher(baseline.filter(BaselineEntry::isLegacy), names, occurrences::file, view);
         this.reclassified = new Reclassified(baseline, this::unused, recorded, view);

@@ -6,17 +6,17 @@ import dev.fencing.baseline.EntityEntries;
 import dev.fencing.baseline.EntryHashes;
 import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.Fingerprints;
-import dev.fencing.baseline.Migrations;
+import dev.fencing.baseline.MigrationIdentity;
 import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.Occurrence.Position;
 import dev.fencing.baseline.PathIdentity;
 import dev.fencing.baseline.earlier.RecordedNames;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CallPaths.Place;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Interleaving;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CallPaths.Place;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Interleaving;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Divides findings into {@linkplain Occurrence occurrences}, and computes their fingerprints. */
-public final class Occurrences {
+public final class OccurrenceSplitter {
     private static final CallPaths.Job NO_JOB = new CallPaths.Job(Owner.NO_JOB, "", 0, false, List.of());
 
     /** A statement that a write runs, wherever its text is. */
@@ -37,11 +37,11 @@ public final class Occurrences {
     private final UnaryOperator<String> names;
     private final RecordedNames recorded;
     private final Map<String, Fingerprints> files = new HashMap<>();
-    private final Map<String, Migrations> migrations = new HashMap<>();
+    private final Map<String, MigrationIdentity> migrations = new HashMap<>();
     private final IdentityHashMap<CallPaths.Write, List<Statement>> statements = new IdentityHashMap<>();
 
     /** @param names converts the paths of findings to those of the baseline */
-    Occurrences(UnaryOperator<String> names, RecordedNames recorded) {
+    OccurrenceSplitter(UnaryOperator<String> names, RecordedNames recorded) {
         this.names = names;
         this.recorded = recorded;
     }
@@ -110,7 +110,7 @@ public final class Occurrences {
         Occurrence forAnyCaller = own.apply(Owner.ANY_CALLER, member);
         if (finding.identity().code().isEmpty()) {
             return Stream.of(migrations
-                    .computeIfAbsent(finding.path(), path -> new Migrations(fingerprint.text()))
+                    .computeIfAbsent(finding.path(), path -> new MigrationIdentity(fingerprint.text()))
                     .changeSet(finding.start())
                     .map(changeSet -> own.apply(Owner.ANY_CALLER, changeSet).replacing(forAnyCaller))
                     .orElse(forAnyCaller));

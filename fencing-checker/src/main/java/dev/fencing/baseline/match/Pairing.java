@@ -4,7 +4,7 @@ import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineEntry.Caller;
 import dev.fencing.baseline.BaselineEntry.Identity;
 import dev.fencing.baseline.EntityEntries;
-import dev.fencing.baseline.Migrations;
+import dev.fencing.baseline.MigrationIdentity;
 import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.SourceView;
 import dev.fencing.baseline.earlier.EarlierForms;
@@ -206,7 +206,7 @@ public final class Pairing {
         return entry.owner().isJob()
                 || isInPlace
                 || EntityEntries.isMadeByWriterOf(entry, occurrence)
-                || (!Migrations.runsAgain(entry, heir) && view.mayPassWrite(entry, writer));
+                || (!MigrationIdentity.runsAgain(entry, heir) && view.mayPassWrite(entry, writer));
     }
 
     Stream<BaselineEntry> entries(Identity identity) {

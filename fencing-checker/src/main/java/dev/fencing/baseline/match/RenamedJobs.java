@@ -6,7 +6,7 @@ import dev.fencing.baseline.EntryHashes;
 import dev.fencing.baseline.Occurrence;
 import dev.fencing.baseline.SourceView;
 import dev.fencing.baseline.earlier.EarlierForms;
-import dev.fencing.rule.CallPaths;
+import dev.fencing.finding.CallPaths;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.budget;
+package dev.fencing.java.budget;
 
 import java.util.Locale;
 import java.util.Optional;

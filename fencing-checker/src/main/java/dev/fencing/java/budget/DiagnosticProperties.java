@@ -1,4 +1,4 @@
-package dev.fencing.budget;
+package dev.fencing.java.budget;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,14 +8,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 
 /** The system properties with which the corpus observes the analysis in both front ends. */
-public final class Diagnostics {
+public final class DiagnosticProperties {
     /**
      * Names a file that receives one line for each evaluated member, and for each proof about a claim table: its
      * outcome, its name and its steps.
      */
     public static final String STATISTICS = "fencing.statistics";
 
-    private Diagnostics() {}
+    private DiagnosticProperties() {}
 
     /** Whether the members that cannot write are evaluated too. */
     public static boolean evaluatesAll() {

@@ -1,5 +1,5 @@
 /** Bounds and records the work that the Java analysis spends on each member. */
 @NullMarked
-package dev.fencing.budget;
+package dev.fencing.java.budget;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,21 +1,21 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.file.EvaluatedMember;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.Demand;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.summaries.MemberSelector;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.reporting.file.EvaluatedMember;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Reports a member that exhausted its budget, unless its syntax shows that it cannot write. */
-public record BudgetCheck(Demand demand, FileFindings findings) {
+public record BudgetCheck(MemberSelector demand, FileFindings findings) {
     public void check(EvaluatedMember evaluated) {
         if (!evaluated.budget().isExhausted()) {
             return;

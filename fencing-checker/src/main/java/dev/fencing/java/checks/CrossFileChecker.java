@@ -1,23 +1,23 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.claims.WorkerCallCheck;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.jobs.JobStartCheck;
-import dev.fencing.code.checks.paths.OtherDatabaseCheck;
-import dev.fencing.code.checks.paths.PathCheck;
-import dev.fencing.code.checks.paths.ThreadAdviceCheck;
-import dev.fencing.code.checks.paths.TriggeredWriterCheck;
-import dev.fencing.code.checks.paths.UnreadCodeCheck;
-import dev.fencing.code.commit.goals.WorkerFaults;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.StoredStatements;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.checks.jobs.JobStartCheck;
+import dev.fencing.java.checks.paths.OtherDatabaseCheck;
+import dev.fencing.java.checks.paths.PathCheck;
+import dev.fencing.java.checks.paths.ThreadAdviceCheck;
+import dev.fencing.java.checks.paths.TriggeredWriterCheck;
+import dev.fencing.java.checks.paths.UnreadCodeCheck;
+import dev.fencing.java.claims.jobrows.WorkerCallCheck;
+import dev.fencing.java.claims.transactions.goals.WorkerFaults;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.StoredStatements;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.SourceFile;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,7 +35,7 @@ public final class CrossFileChecker {
     private final WorkerCallCheck workerCalls;
     private final WorkerFaults workerFaults;
     private final boolean followsPaths;
-    private final Map<String, List<EntryPoint>> entryPoints = new TreeMap<>();
+    private final Map<String, List<ReportedEntryPoint>> entryPoints = new TreeMap<>();
 
     public CrossFileChecker(
             OrmAnalysis orm,
@@ -96,7 +96,7 @@ public final class CrossFileChecker {
     }
 
     /** Returns the entry points in the files that have been checked. */
-    public List<EntryPoint> entryPoints() {
+    public List<ReportedEntryPoint> entryPoints() {
         return entryPoints.values().stream().flatMap(List::stream).toList();
     }
 }

@@ -1,29 +1,29 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.declarations.MappedTables;
-import dev.fencing.code.declarations.TableDeclarations;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.EntityTables;
-import dev.fencing.code.mapping.EntityTables.Renamed;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.declarations.MappedTables;
+import dev.fencing.java.program.declarations.TableDeclarations;
+import dev.fencing.java.program.mapping.EntityTables;
+import dev.fencing.java.program.mapping.EntityTables.Renamed;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.MethodWrites;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -41,7 +41,7 @@ record DeclarationCheck(
         }
         checkRequests(file, findings);
         // Only the migrations and the other modules show whether a naming strategy explains the difference.
-        if (View.of(module) == View.WHOLE_BUILD) {
+        if (BuildVisibility.of(module) == BuildVisibility.WHOLE_BUILD) {
             new Budget().attempt(() -> bodies.forEach(body -> checkMappedNames(body, findings)));
             Stream.concat(
                             Known.in(file).stream().flatMap(type -> MappedTables.mistakeOf(module, type).stream()),

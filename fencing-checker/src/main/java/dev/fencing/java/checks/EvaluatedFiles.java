@@ -1,17 +1,17 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.checks.FileChecker.LocalResult;
-import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.paths.StoredStatements;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.Protocols;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.checks.FileChecker.LocalResult;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.jobs.paths.StoredStatements;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.reporting.file.FileWrites;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.ProtocolCollector;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class EvaluatedFiles {
     private final ProgramContext program;
-    private final SqlChecker checker;
+    private final SqlRules checker;
     private final FileChecker fileChecker;
     private final BooleanSupplier needsEveryFile;
 
@@ -53,7 +53,7 @@ public final class EvaluatedFiles {
 
     /** {@code needsEveryFile} tells whether a later check also looks at the files that cannot write. */
     public EvaluatedFiles(
-            ProgramContext program, SqlChecker checker, FileChecker fileChecker, BooleanSupplier needsEveryFile) {
+            ProgramContext program, SqlRules checker, FileChecker fileChecker, BooleanSupplier needsEveryFile) {
         this.program = program;
         this.checker = checker;
         this.fileChecker = fileChecker;
@@ -61,7 +61,7 @@ public final class EvaluatedFiles {
     }
 
     /** Treats the files outside a focus as if they had no writes. Call it before any file is evaluated. */
-    public void limitTo(Focus focus) {
+    public void limitTo(RecheckScope focus) {
         try {
             skipped = focus.skippedFiles(program.proofs().model());
         } catch (RuntimeException | StackOverflowError e) {
@@ -70,13 +70,13 @@ public final class EvaluatedFiles {
     }
 
     /** Returns what the evaluations so far tell a further check of some members. */
-    public Focus focusOn(List<Member> members, StoredStatements stored) {
+    public RecheckScope focusOn(List<Member> members, StoredStatements stored) {
         Set<String> selfContained = new HashSet<>(listed.keySet());
         selfContained.removeAll(inProtocols);
         selfContained.removeAll(stored.storingFiles());
         Set<String> quiet = new HashSet<>(selfContained);
         quiet.removeAll(withResults);
-        return new Focus(members, selfContained, quiet);
+        return new RecheckScope(members, selfContained, quiet);
     }
 
     /** The check of one file can evaluate all others, so only this class knows what takes the time. */
@@ -104,7 +104,7 @@ public final class EvaluatedFiles {
 
     /** javac asks for one file at a time, but a statement of a claim table is judged with those of all files. */
     public void collectProtocols() {
-        Protocols protocols = program.protocols();
+        ProtocolCollector protocols = program.protocols();
         Map<String, String> texts = new HashMap<>();
         program.module().files().forEach(file -> texts.put(file.path(), file.text()));
         protocols.locateBy((path, offset) -> 1

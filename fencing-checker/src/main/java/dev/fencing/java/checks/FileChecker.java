@@ -1,35 +1,35 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.budget.Diagnostics;
-import dev.fencing.code.checks.claims.ClaimEntityCheck;
-import dev.fencing.code.checks.claims.LockedQueryCheck;
-import dev.fencing.code.checks.claims.RepeatedKeyCheck;
-import dev.fencing.code.checks.claims.RowStatementCheck;
-import dev.fencing.code.checks.entities.ChangeCheck;
-import dev.fencing.code.checks.entities.LostEditCheck;
-import dev.fencing.code.checks.entities.OrmWrites;
-import dev.fencing.code.checks.file.EvaluatedMember;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.checks.sql.ExecutedMessages;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.paths.UnexplainedCalls;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.Allowance;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.classify.SqlShapes;
-import dev.fencing.text.Expansion;
+import dev.fencing.java.budget.DiagnosticProperties;
+import dev.fencing.java.checks.entities.ChangeCheck;
+import dev.fencing.java.checks.entities.LostEditCheck;
+import dev.fencing.java.checks.entities.OrmWrites;
+import dev.fencing.java.checks.sql.ExecutedMessages;
+import dev.fencing.java.claims.jobrows.ClaimEntityCheck;
+import dev.fencing.java.claims.jobrows.LockedQueryCheck;
+import dev.fencing.java.claims.jobrows.RepeatedKeyCheck;
+import dev.fencing.java.claims.jobrows.RowStatementCheck;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.AllowanceAnnotation;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.paths.UnexplainedCalls;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.EvaluatedMember;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.FileWrites;
+import dev.fencing.java.reporting.file.MethodWrites;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.classify.SqlShapes;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -48,7 +48,7 @@ public record FileChecker(
 
     /** The results for a file, to which {@link CrossFileChecker} adds its findings. */
     public record LocalResult(
-            FileFindings findings, FileWrites writes, List<Allowance> allowances, boolean callsOtherModule) {
+            FileFindings findings, FileWrites writes, List<AllowanceAnnotation> allowances, boolean callsOtherModule) {
 
         boolean isEmpty() {
             return writes.isEmpty()
@@ -66,7 +66,7 @@ public record FileChecker(
         return unexplained.mayBeIn(file);
     }
 
-    LocalResult check(SourceFile file, Predicate<Span> members, SqlChecker sql) {
+    LocalResult check(SourceFile file, Predicate<Span> members, SqlRules sql) {
         FileEvaluator evaluator = new FileEvaluator(program, file, members);
         List<EvaluatedMember> evaluated = evaluator.read();
         if (evaluated.stream().noneMatch(member -> member.budget().isExhausted())) {
@@ -88,9 +88,9 @@ public record FileChecker(
         new LostEditCheck(program.orm(), program.summaries(), writes, findings).check(file, bodies);
         checkClaimTables(file, bodies, sql, findings);
         evaluated.forEach(new BudgetCheck(program.demand(), findings)::check);
-        Diagnostics.record(() -> evaluated.stream()
+        DiagnosticProperties.record(() -> evaluated.stream()
                 .filter(EvaluatedMember::hasCode)
-                .map(member -> Diagnostics.line(member.name(), member.budget()))
+                .map(member -> DiagnosticProperties.line(member.name(), member.budget()))
                 .collect(Collectors.joining()));
         findings.withAllowed().forEach(each -> program.protocols().addIfUnread(each.rule(), each.table(), file.path()));
         return new LocalResult(
@@ -121,7 +121,7 @@ public record FileChecker(
         }
     }
 
-    private void checkClaimTables(SourceFile file, List<MethodState> bodies, SqlChecker sql, FileFindings findings) {
+    private void checkClaimTables(SourceFile file, List<MethodState> bodies, SqlRules sql, FileFindings findings) {
         lockedQueries.check(file, bodies, findings);
         RowStatementCheck rows = new RowStatementCheck(program.module(), sql, program.queries());
         claimEntities.check(file, bodies, () -> statements(bodies), rows, findings);
@@ -144,7 +144,7 @@ public record FileChecker(
             for (SqlUse use : body.uses()) {
                 if (use.isRun()
                         || Expansion.strings(use.text())
-                                .limit(SqlUseChecker.SAMPLE_THRESHOLD)
+                                .limit(SqlUseSelector.SAMPLE_THRESHOLD)
                                 .anyMatch(SqlShapes::hasTarget)) {
                     found.all().add(use.at().end());
                     if (!fetched.contains(use)) {

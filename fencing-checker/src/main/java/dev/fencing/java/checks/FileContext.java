@@ -1,12 +1,12 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.checks.entities.JobFence;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.checks.sql.FencedTransactionSql;
-import dev.fencing.code.checks.sql.NonJobWriters;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.SourceFile;
+import dev.fencing.java.checks.entities.JobFence;
+import dev.fencing.java.checks.sql.FencedTransactionSql;
+import dev.fencing.java.checks.sql.NonJobWriters;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.FileWrites;
+import dev.fencing.java.syntax.tree.SourceFile;
 
 /** What the checks of one file share: the results so far, and the transactions and jobs that fence its code. */
 record FileContext(

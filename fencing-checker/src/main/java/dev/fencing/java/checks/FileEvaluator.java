@@ -1,54 +1,54 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.entities.EntityCheck;
-import dev.fencing.code.checks.file.EvaluatedMember;
-import dev.fencing.code.checks.jobs.EffectCheck;
-import dev.fencing.code.dataflow.EvaluatedBody;
-import dev.fencing.code.dataflow.ExpressionEvaluator;
-import dev.fencing.code.dataflow.FieldValues;
-import dev.fencing.code.dataflow.StringTemplates;
-import dev.fencing.code.heuristics.MessageLists;
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.mapping.SqlProviders;
-import dev.fencing.code.queries.AnnotationSql;
-import dev.fencing.code.queries.StatementParameters;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.state.Allowance;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.state.Permissions.Rights;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.state.Receiver;
-import dev.fencing.code.summary.Demand;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.Usages;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.finding.Notation;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.checks.entities.EntityCheck;
+import dev.fencing.java.checks.jobs.EffectCheck;
+import dev.fencing.java.flow.evaluation.EvaluatedBody;
+import dev.fencing.java.flow.evaluation.ExpressionEvaluator;
+import dev.fencing.java.flow.evaluation.FieldValues;
+import dev.fencing.java.flow.evaluation.StringTemplates;
+import dev.fencing.java.flow.queries.AnnotationSql;
+import dev.fencing.java.flow.queries.StatementParameters;
+import dev.fencing.java.flow.state.AllowanceAnnotation;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.flow.state.Permissions.Rights;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.flow.state.Receiver;
+import dev.fencing.java.jobs.summaries.MemberSelector;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.program.heuristics.MessageLists;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.mapping.SqlProviders;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.reporting.file.EvaluatedMember;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Expansion;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.MappedClass;
-import dev.fencing.text.Expansion;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sqlrules.check.SqlRules;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -71,7 +71,7 @@ public final class FileEvaluator {
     private final Set<String> answering;
 
     private final List<EvaluatedMember> members = new ArrayList<>();
-    private final List<Allowance> allowances = new ArrayList<>();
+    private final List<AllowanceAnnotation> allowances = new ArrayList<>();
 
     public FileEvaluator(ProgramContext program, SourceFile file, Predicate<Span> demanded) {
         this.demanded = demanded;
@@ -91,13 +91,13 @@ public final class FileEvaluator {
     }
 
     /** All allowances in the file, in the order of the source. */
-    public List<Allowance> allowances() {
+    public List<AllowanceAnnotation> allowances() {
         return allowances;
     }
 
-    private void type(TypeDeclaration type, List<Allowance> around) {
+    private void type(TypeDeclaration type, List<AllowanceAnnotation> around) {
         Known known = new Known(file, type);
-        List<Allowance> here = with(around, type.annotations(), known);
+        List<AllowanceAnnotation> here = with(around, type.annotations(), known);
         EnclosingMember nowhere = place(known, Optional.empty(), Permissions.NONE, here);
         Member whole = Member.initializers(known);
         body(whole, nowhere, evaluator -> annotations(evaluator, type.annotations(), Optional.empty()));
@@ -113,10 +113,10 @@ public final class FileEvaluator {
             }
             Member member = Member.of(new KnownField(known, field));
             // Finding the users of a field scans the module, and only matters if it can hold a write.
-            Rights rights = field.initializer().filter(Demand::mayWrite).isPresent()
+            Rights rights = field.initializer().filter(MemberSelector::mayWrite).isPresent()
                     ? Permissions.of(module).rights(member)
                     : Permissions.NONE;
-            List<Allowance> ofField = with(here, field.annotations(), known);
+            List<AllowanceAnnotation> ofField = with(here, field.annotations(), known);
             EnclosingMember place = place(known, Optional.empty(), rights, ofField);
             ofProvider(member, field.annotations(), ofField);
             body(member, place, evaluator -> {
@@ -136,7 +136,7 @@ public final class FileEvaluator {
             }
             Member member = new Member(known, method);
             Rights rights = Permissions.of(module).rights(member);
-            List<Allowance> ofMethod = with(here, method.annotations(), known);
+            List<AllowanceAnnotation> ofMethod = with(here, method.annotations(), known);
             EnclosingMember place = place(known, Optional.of(method), rights, ofMethod);
             ofProvider(member, method.annotations(), ofMethod);
             body(member, place, evaluator -> {
@@ -224,7 +224,7 @@ public final class FileEvaluator {
         return body;
     }
 
-    private EnclosingMember place(Known in, Optional<Method> method, Rights rights, List<Allowance> here) {
+    private EnclosingMember place(Known in, Optional<Method> method, Rights rights, List<AllowanceAnnotation> here) {
         Set<Integer> epochs = new HashSet<>();
         Set<Integer> given = new HashSet<>();
         if (method.isPresent()) {
@@ -241,10 +241,10 @@ public final class FileEvaluator {
         return new EnclosingMember(in, method, rights.permission(), rights.claims(), epochs, given, helper, here);
     }
 
-    private List<Allowance> with(List<Allowance> around, List<Annotation> annotations, Known in) {
-        List<Allowance> own = Allowance.in(annotations, in, module, declarations, today);
+    private List<AllowanceAnnotation> with(List<AllowanceAnnotation> around, List<Annotation> annotations, Known in) {
+        List<AllowanceAnnotation> own = AllowanceAnnotation.in(annotations, in, module, declarations, today);
         allowances.addAll(own);
-        List<Allowance> all = new ArrayList<>(own);
+        List<AllowanceAnnotation> all = new ArrayList<>(own);
         all.addAll(around);
         return all;
     }
@@ -280,7 +280,7 @@ public final class FileEvaluator {
     }
 
     /** Evaluates the entity mapping of a class and the SQL in its annotations. */
-    private void mapping(Member whole, List<Allowance> here) {
+    private void mapping(Member whole, List<AllowanceAnnotation> here) {
         Known known = whole.in();
         body(whole, anywhere(known, here), evaluator -> {
             new AnnotationSql(module, evaluator).readElsewhere(known.type().annotations());
@@ -301,7 +301,7 @@ public final class FileEvaluator {
     }
 
     /** Evaluates the custom SQL that replaces the generated statements for a property. */
-    private void ofProvider(Member member, List<Annotation> annotations, List<Allowance> here) {
+    private void ofProvider(Member member, List<Annotation> annotations, List<AllowanceAnnotation> here) {
         if (!annotations.isEmpty()) {
             body(
                     member,
@@ -311,7 +311,7 @@ public final class FileEvaluator {
     }
 
     /** SQL that the JPA provider executes has no calling method, so it needs no permission. */
-    private EnclosingMember anywhere(Known known, List<Allowance> here) {
+    private EnclosingMember anywhere(Known known, List<AllowanceAnnotation> here) {
         Permission all = new Permission.FencedWrite(List.of(), known.type().qualifiedName());
         return place(known, Optional.empty(), new Rights(all, false, false), here);
     }
@@ -323,8 +323,8 @@ public final class FileEvaluator {
     private boolean isFenced(SqlText update) {
         JavaPlace anywhere =
                 new JavaPlace(new Permission.FencedWrite(List.of(), ""), false, false, true, Bindings.unknown());
-        CheckResult found = new SqlChecker(declarations, today)
-                .java(file.path(), module.sql().parse(update), anywhere, Notation.SQL);
+        CheckResult found =
+                new SqlRules(declarations, today).java(file.path(), module.sql().parse(update), anywhere, Notation.SQL);
         return found.isAccepted()
                 && found.sites().stream().anyMatch(site -> site.kind().equals("UPDATE"));
     }

@@ -1,19 +1,19 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.checks.earlier.EarlierPlaces;
-import dev.fencing.code.checks.earlier.EarlierWrappers;
-import dev.fencing.code.checks.jobs.JobStartCheck;
-import dev.fencing.code.checks.paths.PathCheck;
-import dev.fencing.code.checks.sql.EpochOrigins;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.result.Results;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.checks.epochs.EpochOrigins;
+import dev.fencing.java.checks.jobs.JobStartCheck;
+import dev.fencing.java.checks.paths.PathCheck;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.reporting.earlier.EarlierPlaces;
+import dev.fencing.java.reporting.earlier.EarlierWrappers;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.Optional;
 
 /**
@@ -25,8 +25,8 @@ public record FindingDetails(
 
     public CheckResult addTo(CheckResult result, SourceFile file) {
         EpochOrigins origins = new EpochOrigins(program.module(), file);
-        return Results.map(
-                CodeSummaries.of(program.orm().graph()).addTo(result, file),
+        return ResultFilters.map(
+                CodeSummaryBuilder.of(program.orm().graph()).addTo(result, file),
                 each -> withJobs(withEarlier(withLimit(origins.addTo(each), file), file), file));
     }
 

@@ -1,42 +1,42 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.checks.claims.CarriedEpochs;
-import dev.fencing.code.checks.claims.ClaimMethodCheck;
-import dev.fencing.code.checks.claims.FetchedClaimCheck;
-import dev.fencing.code.checks.claims.KnownWork;
-import dev.fencing.code.checks.claims.PresentedEpochs;
-import dev.fencing.code.checks.claims.RequiredEpochCheck;
-import dev.fencing.code.checks.claims.SharedClaimCheck;
-import dev.fencing.code.checks.entities.EntityCheck;
-import dev.fencing.code.checks.file.EvaluatedMember;
-import dev.fencing.code.checks.results.ResultCheck;
-import dev.fencing.code.checks.results.StaleInputCheck;
-import dev.fencing.code.checks.results.TestedWriteCheck;
-import dev.fencing.code.checks.results.UnlockedReadCheck;
-import dev.fencing.code.checks.sql.ComputedNames;
-import dev.fencing.code.checks.sql.EpochCheck;
-import dev.fencing.code.commit.program.UntracedEpoch;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.BodyCalls;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.checks.entities.EntityCheck;
+import dev.fencing.java.checks.epochs.CarriedEpochs;
+import dev.fencing.java.checks.epochs.EpochArgumentCheck;
+import dev.fencing.java.checks.epochs.FetchedClaimCheck;
+import dev.fencing.java.checks.epochs.PresentedEpochs;
+import dev.fencing.java.checks.epochs.RequiredEpochCheck;
+import dev.fencing.java.checks.epochs.SharedClaimCheck;
+import dev.fencing.java.checks.results.ResultCheck;
+import dev.fencing.java.checks.results.StaleInputCheck;
+import dev.fencing.java.checks.results.TestedWriteCheck;
+import dev.fencing.java.checks.results.UnlockedReadCheck;
+import dev.fencing.java.checks.sql.ComputedNames;
+import dev.fencing.java.claims.methods.ClaimMethodCheck;
+import dev.fencing.java.claims.results.KnownWork;
+import dev.fencing.java.claims.transactions.model.UntracedEpoch;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.summaries.BodyCalls;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.EvaluatedMember;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.check.SqlRules;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -58,15 +58,15 @@ final class MemberChecker {
     private final TestedWriteCheck testedWrites;
     private final StaleInputCheck staleInputs;
     private final KnownWork knownWork;
-    private final SqlUseChecker sqlUses;
+    private final SqlUseSelector sqlUses;
 
-    MemberChecker(ProgramContext program, FileContext context, SqlChecker checker) {
+    MemberChecker(ProgramContext program, FileContext context, SqlRules checker) {
         ProgramIndex module = program.module();
         this.program = program;
         this.context = context;
         this.declarations = program.declarations();
         this.summaries = program.summaries();
-        this.sqlUses = new SqlUseChecker(program, context, checker);
+        this.sqlUses = new SqlUseSelector(program, context, checker);
         DeclaredSql declared = new DeclaredSql(module, program.mapperSql());
         this.claimMethods = new ClaimMethodCheck(declared, declarations, program.queries(), summaries);
         PresentedEpochs presented = PresentedEpochs.of(declared, summaries.sql());
@@ -93,7 +93,7 @@ final class MemberChecker {
         body.problems().addAll(unlockedReads.check(body));
         requiredEpochs.checkUnfollowed(body);
         List<MethodState.Passed> passed = epochs.passedIn(member, body);
-        EpochCheck.check(
+        EpochArgumentCheck.check(
                 body,
                 Stream.concat(passed.stream(), requiredEpochs.unproved(body, passed).stream())
                         .filter(each -> !(each.source() instanceof Provenance.Other

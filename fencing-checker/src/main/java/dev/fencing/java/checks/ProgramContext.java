@@ -1,15 +1,15 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.commit.goals.TransactionProofs;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.summary.Demand;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.rule.context.Protocols;
+import dev.fencing.java.claims.transactions.goals.TransactionProofs;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.summaries.MemberSelector;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.program.resolve.ProgramIndex;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.ProtocolCollector;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
@@ -29,11 +29,11 @@ public record ProgramContext(
         LocalDate today,
         Map<String, List<SqlSource>> mapperSql,
         Set<String> answering,
-        Protocols protocols,
+        ProtocolCollector protocols,
         EntityQueries queries,
         MethodSummaries summaries,
         TransactionProofs proofs,
-        Demand demand,
+        MemberSelector demand,
         OrmAnalysis orm) {
 
     /** Whether a text contains the name of a declared table, even as a part of a word. */

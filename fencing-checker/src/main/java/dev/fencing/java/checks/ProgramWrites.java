@@ -1,18 +1,18 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.checks.file.Suppressions;
-import dev.fencing.code.commit.program.AssumedCopies;
-import dev.fencing.code.paths.DeclaredWrites;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.paths.StoredStatements;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.state.Allowance;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.NamedWrite;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.NamedWrite;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.claims.transactions.model.AssumedCopies;
+import dev.fencing.java.flow.state.AllowanceAnnotation;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.jobs.paths.StoredStatements;
+import dev.fencing.java.jobs.paths.UnevaluatedWrites;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.Suppressions;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgramWrites {
     private final ProgramContext program;
-    private final DeclaredWrites declaredWrites;
+    private final UnevaluatedWrites declaredWrites;
     private final List<NamedWrite> named;
     private final Supplier<EvaluatedFiles> files;
     private @Nullable StoredStatements stored;
@@ -39,7 +39,7 @@ public final class ProgramWrites {
     /** {@code files} is supplied later, because it depends on checks that are created from this object. */
     public ProgramWrites(
             ProgramContext program,
-            DeclaredWrites declaredWrites,
+            UnevaluatedWrites declaredWrites,
             List<NamedWrite> named,
             Supplier<EvaluatedFiles> files) {
         this.program = program;
@@ -83,7 +83,8 @@ public final class ProgramWrites {
     public boolean allows(Member member, FencedTable table, Rule rule) {
         List<Annotation> annotations = program.orm().graph().annotations(member);
         return Suppressions.cover(annotations, rule)
-                || Allowance.in(annotations, member.in(), program.module(), program.declarations(), program.today())
+                || AllowanceAnnotation.in(
+                                annotations, member.in(), program.module(), program.declarations(), program.today())
                         .stream()
                         .anyMatch(each -> each.covers(table.name()));
     }

@@ -1,9 +1,9 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.SourceFile;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.SourceFile;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,10 +19,10 @@ import java.util.Set;
  * @param selfContained the files that store no statement and have no part in a protocol
  * @param quiet those of them that are also known to have no write and no finding in this program
  */
-public record Focus(List<Member> members, Set<String> selfContained, Set<String> quiet) {
+public record RecheckScope(List<Member> members, Set<String> selfContained, Set<String> quiet) {
 
     /** Skips no file. */
-    public static final Focus NONE = new Focus(List.of(), Set.of(), Set.of());
+    public static final RecheckScope NONE = new RecheckScope(List.of(), Set.of(), Set.of());
 
     /** Returns the paths of the files that need not be evaluated, and tells the model that they name no claim table. */
     Set<String> skippedFiles(TransactionModel model) {
@@ -35,7 +35,7 @@ public record Focus(List<Member> members, Set<String> selfContained, Set<String>
         Set<String> skipped = new HashSet<>(selfContained);
         callers.forEach(each -> skipped.remove(pathOf(each)));
         onPaths.stream()
-                .map(Focus::pathOf)
+                .map(RecheckScope::pathOf)
                 .filter(path -> !quiet.contains(path))
                 .forEach(skipped::remove);
         for (SourceFile file : model.module().files()) {

@@ -1,46 +1,47 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.checks.entities.SaveCheck;
-import dev.fencing.code.checks.file.EvaluatedMember;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.results.ResultCheck;
-import dev.fencing.code.checks.sql.ComputedNames;
-import dev.fencing.code.checks.sql.MessageStrings;
-import dev.fencing.code.checks.sql.NonJobWriters;
-import dev.fencing.code.checks.sql.SqlCheck;
-import dev.fencing.code.checks.sql.TemplateSites;
-import dev.fencing.code.checks.sql.ThreadSql;
-import dev.fencing.code.dataflow.Invocations;
-import dev.fencing.code.models.mybatis.InheritedWrites;
-import dev.fencing.code.models.mybatis.MapperScripts;
-import dev.fencing.code.models.orm.EntityNames;
-import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.SqlLiterals;
-import dev.fencing.code.summary.WriteClassifier;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.classify.Sentences;
-import dev.fencing.rule.classify.SqlShapes;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.checks.entities.SaveCheck;
+import dev.fencing.java.checks.results.ResultCheck;
+import dev.fencing.java.checks.sql.BoundStatementCheck;
+import dev.fencing.java.checks.sql.ComputedNames;
+import dev.fencing.java.checks.sql.JobSqlCheck;
+import dev.fencing.java.checks.sql.MessageStrings;
+import dev.fencing.java.checks.sql.NonJobWriters;
+import dev.fencing.java.checks.sql.TemplateSites;
+import dev.fencing.java.flow.evaluation.InvocationEvaluator;
+import dev.fencing.java.flow.models.mybatis.InheritedWrites;
+import dev.fencing.java.flow.models.mybatis.MapperScripts;
+import dev.fencing.java.flow.models.orm.EntityNamePlaceholder;
+import dev.fencing.java.flow.models.orm.ImplicitWrites;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.SqlLiterals;
+import dev.fencing.java.jobs.summaries.WriteClassifier;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.EvaluatedMember;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.classify.Sentences;
+import dev.fencing.sqlrules.classify.SqlShapes;
+import dev.fencing.sqlrules.message.Messages;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Selects the SQL strings of a body that are checked there, and passes their possible values to {@link SqlTextChecker}.
+ * Selects the SQL strings of a body that are checked there, and passes their possible values to
+ * {@link SqlVariantRecorder}.
  */
-final class SqlUseChecker {
+final class SqlUseSelector {
     /** The number of values of a string that are tried before all are expanded. */
     static final int SAMPLE_THRESHOLD = 8;
 
@@ -50,21 +51,21 @@ final class SqlUseChecker {
     private final FileFindings inFile;
     private final NonJobWriters nonJobWriters;
     private final SaveCheck saves;
-    private final SqlCheck sqlCheck;
-    private final ThreadSql threadSql;
+    private final BoundStatementCheck sqlCheck;
+    private final JobSqlCheck threadSql;
     private final MessageStrings messages;
     private final SqlLiterals literals;
     private final TemplateSites templates;
-    private final SqlTextChecker textChecker;
+    private final SqlVariantRecorder textChecker;
 
-    SqlUseChecker(ProgramContext program, FileContext context, SqlChecker checker) {
+    SqlUseSelector(ProgramContext program, FileContext context, SqlRules checker) {
         this.program = program;
         this.module = program.module();
         this.classifier = program.summaries().sql();
         this.inFile = context.findings();
         this.nonJobWriters = context.nonJobWriters();
         this.saves = new SaveCheck(program.orm(), inFile, context.writes());
-        this.sqlCheck = new SqlCheck(
+        this.sqlCheck = new BoundStatementCheck(
                 module,
                 context.file(),
                 program.declarations(),
@@ -75,11 +76,11 @@ final class SqlUseChecker {
                 context.jobFence(),
                 program.proofs().model(),
                 false);
-        this.threadSql = new ThreadSql(program.orm(), sqlCheck, inFile, context.writes());
+        this.threadSql = new JobSqlCheck(program.orm(), sqlCheck, inFile, context.writes());
         this.messages = new MessageStrings(module);
         this.literals = SqlLiterals.of(module, program.declarations());
         this.templates = new TemplateSites(module, checker);
-        this.textChecker = new SqlTextChecker(program, context, threadSql);
+        this.textChecker = new SqlVariantRecorder(program, context, threadSql);
     }
 
     ComputedNames computedNames(EvaluatedMember member) {
@@ -110,7 +111,7 @@ final class SqlUseChecker {
         return use.isUnfinished()
                 && body.place()
                         .member()
-                        .filter(helper -> Invocations.leavesStatementToCallers(module, helper))
+                        .filter(helper -> InvocationEvaluator.leavesStatementToCallers(module, helper))
                         .isPresent();
     }
 
@@ -149,7 +150,7 @@ final class SqlUseChecker {
             use.mark(SqlUse.Trait.INCOMPLETE);
         }
         List<Alternative> texts = values.alternatives().stream()
-                .flatMap(each -> new EntityNames(module).filledIn(each, body.place()).stream())
+                .flatMap(each -> new EntityNamePlaceholder(module).filledIn(each, body.place()).stream())
                 .toList();
         if (use.isRun()
                 && use.is(SqlUse.Trait.CHECKED_ELSEWHERE)

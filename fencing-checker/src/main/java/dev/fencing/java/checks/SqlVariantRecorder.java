@@ -1,28 +1,28 @@
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
-import dev.fencing.code.checks.entities.JobFence;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.sql.ComputedNames;
-import dev.fencing.code.checks.sql.MissingConstants;
-import dev.fencing.code.checks.sql.ThreadSql;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mybatis.MapperScripts;
-import dev.fencing.code.state.Allowance;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.result.ResultMerger;
-import dev.fencing.rule.result.UnprovedWrites;
-import dev.fencing.text.Alternative;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.checks.entities.JobFence;
+import dev.fencing.java.checks.sql.ComputedNames;
+import dev.fencing.java.checks.sql.JobSqlCheck;
+import dev.fencing.java.checks.sql.MissingConstants;
+import dev.fencing.java.flow.models.mybatis.MapperScripts;
+import dev.fencing.java.flow.state.AllowanceAnnotation;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.sqlrules.message.Messages;
+import dev.fencing.sqlrules.result.ResultMerger;
+import dev.fencing.sqlrules.result.UnprovedWrites;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,15 +30,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks one possible value of a SQL string, and records its findings and writes with their allowances. */
-final class SqlTextChecker {
+final class SqlVariantRecorder {
     private final ProgramContext program;
     private final SourceFile file;
     private final FileFindings inFile;
     private final JobFence jobFence;
-    private final ThreadSql threadSql;
+    private final JobSqlCheck threadSql;
     private final MissingConstants missingConstants;
 
-    SqlTextChecker(ProgramContext program, FileContext context, ThreadSql threadSql) {
+    SqlVariantRecorder(ProgramContext program, FileContext context, JobSqlCheck threadSql) {
         this.program = program;
         this.file = context.file();
         this.inFile = context.findings();
@@ -72,7 +72,7 @@ final class SqlTextChecker {
             found.findings().forEach(finding -> inFile.addRuledOut(body.place(), text.constants(), finding));
             return false;
         }
-        Map<String, Allowance> allowed = new HashMap<>();
+        Map<String, AllowanceAnnotation> allowed = new HashMap<>();
         for (Finding finding : found.findings()) {
             missingConstants
                     .report(finding, use, text)

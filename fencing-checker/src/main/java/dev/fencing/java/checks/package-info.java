@@ -7,12 +7,12 @@
  * <ol>
  *   <li>{@link EvaluatedFiles} selects the members that may write, and {@link FileEvaluator} computes their values.
  *   <li>{@link FileChecker} runs the checks that need no other file's writes. It passes each member to
- *       {@code MemberChecker}, which passes its SQL to {@code SqlUseChecker}.
+ *       {@code MemberChecker}, which passes its SQL to {@code SqlUseSelector}.
  *   <li>{@link CrossFileChecker} follows the paths to the writes of all files, which {@link ProgramWrites} lists.
  *   <li>{@link FindingDetails} completes each finding for reports and baselines.
  * </ol>
  */
 @NullMarked
-package dev.fencing.code.checks;
+package dev.fencing.java.checks;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,22 +1,23 @@
-package dev.fencing.code.checks.assumed;
+package dev.fencing.java.claims;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.assumptions.Assumptions;
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.Suppressions;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Explained;
-import dev.fencing.rule.allowance.Offer;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.assumed.AssumptionFixes;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.program.assumptions.Assumptions;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.Suppressions;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sqlrules.allowance.AssumptionOffer;
+import dev.fencing.sqlrules.allowance.ExplainedFinding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  *
  * <p>The second check has a budget of its own, so that it adds little to the time of a large first check.
  */
-public final class Trial {
+public final class AssumptionTrial {
     private static final long MAX_STEPS = 8_000_000;
 
     /** Tells the user that the second check has exhausted its budget. */
@@ -66,15 +67,15 @@ public final class Trial {
      *
      * @param lines gives the line of an offset in the analysed text of a file
      */
-    public static Optional<Trial> run(
+    public static Optional<AssumptionTrial> run(
             ProgramIndex module,
             List<Finding> before,
             Supplier<List<Finding>> check,
             ToIntBiFunction<String, Integer> lines) {
-        return Budget.inTotal(MAX_STEPS, check).map(after -> new Trial(module, before, after, lines));
+        return Budget.inTotal(MAX_STEPS, check).map(after -> new AssumptionTrial(module, before, after, lines));
     }
 
-    private Trial(
+    private AssumptionTrial(
             ProgramIndex module, List<Finding> before, List<Finding> after, ToIntBiFunction<String, Integer> lines) {
         this.graph = CallGraph.of(module);
         this.assumptions = Assumptions.of(module);
@@ -129,22 +130,22 @@ public final class Trial {
         return Optional.of(all);
     }
 
-    public Explained explain(Finding finding) {
+    public ExplainedFinding explain(Finding finding) {
         Finding same = remaining.get(placeOf(finding));
         Set<Doubt> doubts = needed.getOrDefault(placeOf(finding), Set.of());
         if (!mayExplain(finding)) {
-            return new Explained(finding, List.of());
+            return new ExplainedFinding(finding, List.of());
         } else if (same != null) {
             // If the second check has nothing else to say, the finding keeps its edits and the baseline's remarks.
             boolean isUnchanged =
                     original.getOrDefault(placeOf(finding), finding).message().equals(same.message());
-            return new Explained(
+            return new ExplainedFinding(
                     isUnchanged
                             ? finding
                             : finding.saying(same.message(), same.fix().text()).fixedBy(finding.fixKind()),
                     List.of());
         }
-        Optional<String> rewrite = Rewrites.of(finding, doubts, membersOf(finding, graph), graph);
+        Optional<String> rewrite = AssumptionFixes.of(finding, doubts, membersOf(finding, graph), graph);
         for (Finding other : appeared) {
             if (areRelated(membersOf(finding, graph), membersOf(other, graph))) {
                 String place = membersOf(other, graph).stream()
@@ -153,7 +154,7 @@ public final class Trial {
                         .orElse(other.path());
                 // The other step alone would bring this error back.
                 Optional<String> own = finding.fixKind() == FixKind.MARK_EPOCH ? finding.remedy() : rewrite;
-                return new Explained(
+                return new ExplainedFinding(
                         finding.saying(
                                 "A step is missing in " + place + ": " + other.message(),
                                 other.remedy().orElse("")
@@ -162,19 +163,19 @@ public final class Trial {
                         List.of());
             }
         }
-        List<Offer> offers = doubts.stream()
-                .map(each -> new Offer(
+        List<AssumptionOffer> offers = doubts.stream()
+                .map(each -> new AssumptionOffer(
                         each.premise().name(),
                         each.member().in().file().path(),
                         lines.applyAsInt(each.member().in().file().path(), startOf(each)),
                         each.fact(),
                         adviceFor(each.member())))
                 .distinct()
-                .sorted(Comparator.comparing(Offer::path)
-                        .thenComparingInt(Offer::line)
-                        .thenComparing(Offer::fact))
+                .sorted(Comparator.comparing(AssumptionOffer::path)
+                        .thenComparingInt(AssumptionOffer::line)
+                        .thenComparing(AssumptionOffer::fact))
                 .toList();
-        return new Explained(
+        return new ExplainedFinding(
                 rewrite.map(fix -> finding.saying(finding.message(), fix)).orElse(finding), offers);
     }
 
@@ -232,7 +233,7 @@ public final class Trial {
                         .flatMap(code -> graph.module().files().stream()
                                 .filter(file -> file.path().equals(at.path()))
                                 .flatMap(file -> graph.members(file).stream())
-                                .filter(each -> CodeSummaries.name(each).equals(code.member()))))
+                                .filter(each -> CodeSummaryBuilder.name(each).equals(code.member()))))
                 .toList();
     }
 

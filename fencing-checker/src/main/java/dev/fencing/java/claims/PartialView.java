@@ -1,24 +1,26 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,13 +39,13 @@ import java.util.stream.Stream;
  * <p>Leaving a finding to the plugin does not accept the code, because the plugin reads all modules and decides it
  * again.
  */
-public final class OtherModules {
+public final class PartialView {
 
     private final TransactionModel model;
     private final Declarations tables;
     private final Fixpoint<Member, Boolean> leavesView = new Fixpoint<>(this::leavesView);
 
-    public OtherModules(TransactionModel model, Declarations tables) {
+    public PartialView(TransactionModel model, Declarations tables) {
         this.model = model;
         this.tables = tables;
     }

@@ -1,19 +1,21 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides what javac leaves to the plugin when it compiles only some files of a module, as in an IDE. The other files
- * are then out of view, like {@link OtherModules}. But their class files show what they use, so a method that nothing
+ * are then out of view, like {@link PartialView}. But their class files show what they use, so a method that nothing
  * calls keeps its errors. So does a statement that is wrong whoever runs it.
  */
 public final class SkippedSources {
@@ -39,11 +41,11 @@ public final class SkippedSources {
 
     private final TransactionModel model;
     private final Declarations tables;
-    private final OtherModules others;
+    private final PartialView others;
     private final Classes skipped;
     private final Fixpoint<Member, Member> skippedCallees = new Fixpoint<>(this::skippedCallees);
 
-    SkippedSources(TransactionModel model, Declarations tables, OtherModules others, Classes skipped) {
+    SkippedSources(TransactionModel model, Declarations tables, PartialView others, Classes skipped) {
         this.model = model;
         this.tables = tables;
         this.others = others;
@@ -53,7 +55,7 @@ public final class SkippedSources {
     /** Whether a body or a caller in a skipped file may show the code to be correct. */
     public boolean mayRefute(Finding finding, SourceFile file) {
         // A reaper or a cancel relies on the worker's statements, although neither calls the other.
-        if (OtherModules.needsPlugin(finding) || finding.faultKind() == FaultKind.OTHER_STATEMENT) {
+        if (PartialView.needsPlugin(finding) || finding.faultKind() == FaultKind.OTHER_STATEMENT) {
             return true;
         } else if (finding.faultKind() == FaultKind.UNCLEAR_INJECTION) {
             // A skipped file may declare the bean that Spring prefers.

@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 import java.util.List;
 import java.util.Locale;
@@ -27,11 +27,11 @@ public record AdvisedMethod(
     /** The annotations are the qualified names of those that are kept at run time. */
     public record Declaration(String type, List<String> ofType, List<String> ofMethod) {}
 
-    Match isNamed(String pattern) {
-        return Match.of(false, matches(pattern, name));
+    UncertainMatch isNamed(String pattern) {
+        return UncertainMatch.of(false, matches(pattern, name));
     }
 
-    Match isIn(String pattern) {
+    UncertainMatch isIn(String pattern) {
         String dotted = pattern.replace('$', '.');
         // A pattern may leave out the aspect's package, and a wildcard may cover the $ of a nested class.
         boolean isPossible = Stream.concat(types.stream(), Stream.of("java.lang.Object"))
@@ -39,7 +39,7 @@ public record AdvisedMethod(
                         .anyMatch(type -> matches("*.." + dotted, "any." + type))
                 || pattern.startsWith("java.")
                 || unseen.stream().anyMatch(type -> pattern.startsWith(vendor(type)));
-        return Match.of(
+        return UncertainMatch.of(
                 isPossible,
                 exact.filter(each -> pattern.equals("*") || matches(pattern, each.type()))
                         .isPresent());
@@ -51,30 +51,30 @@ public record AdvisedMethod(
         return end < 0 ? type : type.substring(0, end + 1);
     }
 
-    Match has(String annotation) {
+    UncertainMatch has(String annotation) {
         return has(annotation, exact.map(Declaration::ofMethod));
     }
 
-    Match isInClassWith(String annotation) {
+    UncertainMatch isInClassWith(String annotation) {
         return has(annotation, exact.map(Declaration::ofType));
     }
 
-    private Match has(String annotation, Optional<List<String>> certain) {
+    private UncertainMatch has(String annotation, Optional<List<String>> certain) {
         String type = annotation.replace('$', '.');
-        return Match.of(
+        return UncertainMatch.of(
                 annotations.contains(LibraryTypes.simple(type)),
                 certain.filter(each -> each.contains(type)).isPresent());
     }
 
-    Match isOfBean(String pattern) {
+    UncertainMatch isOfBean(String pattern) {
         // The dots in a bean's name separate nothing.
         String flat = pattern.replace('.', '/');
         return beans.get().stream()
                 .map(bean -> bean.replace('.', '/'))
-                .map(bean -> Match.of(
+                .map(bean -> UncertainMatch.of(
                         matches(flat.toLowerCase(Locale.ROOT), bean.toLowerCase(Locale.ROOT)), matches(flat, bean)))
-                .reduce(Match::either)
-                .orElse(Match.MAYBE);
+                .reduce(UncertainMatch::either)
+                .orElse(UncertainMatch.MAYBE);
     }
 
     /** {@code *} stands for any part of one name, and {@code ..} for any packages and classes between two names. */

@@ -1,7 +1,7 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.IgnoresSql;
-import dev.fencing.code.library.Operation.Returns;
+import dev.fencing.java.libraries.Operation.IgnoresSql;
+import dev.fencing.java.libraries.Operation.Returns;
 
 /** Test frameworks. They compare or display strings and never execute them. */
 final class Assertions {

@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -82,9 +82,9 @@ public enum CallbackUse {
         if (Stream.of("Async", "Publisher", "CompletionStage").anyMatch(method::endsWith)) {
             return false;
         }
-        return Transactions.bindsToThread(type, method)
+        return TransactionApis.bindsToThread(type, method)
                 || KotlinLibrary.runsInPlace(type)
-                || Transactions.looksLikeDatabase(type)
+                || TransactionApis.looksLikeDatabase(type)
                 || OF_DATABASE.matcher(method).matches()
                 || (type.startsWith("dev.fencing.runtime.") && method.endsWith("nTransaction"))
                 || (type.endsWith(".RetryTemplate") && method.matches("execute|invoke"))

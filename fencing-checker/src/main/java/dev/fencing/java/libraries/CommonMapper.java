@@ -1,7 +1,7 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.ReturnsWriter;
-import dev.fencing.code.library.Operation.WritesOwn;
+import dev.fencing.java.libraries.Operation.ReturnsWriter;
+import dev.fencing.java.libraries.Operation.WritesOwn;
 import java.util.Set;
 
 /** {@code tk.mybatis} and its successor {@code io.mybatis}: mappers with generated SQL. */

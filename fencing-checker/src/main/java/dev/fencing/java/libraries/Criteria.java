@@ -1,20 +1,20 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Assigns;
-import dev.fencing.code.library.Operation.Builds;
-import dev.fencing.code.library.Operation.Combines;
-import dev.fencing.code.library.Operation.Compares;
-import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Joins;
-import dev.fencing.code.library.Operation.Names;
-import dev.fencing.code.library.Operation.Negates;
-import dev.fencing.code.library.Operation.NoEffect;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Restricts;
-import dev.fencing.code.library.Operation.Returns;
-import dev.fencing.code.library.Operation.Same;
-import dev.fencing.code.library.Operation.Verb;
-import dev.fencing.code.library.Operation.WritesEntity;
+import dev.fencing.java.libraries.Operation.Assigns;
+import dev.fencing.java.libraries.Operation.Builds;
+import dev.fencing.java.libraries.Operation.Combines;
+import dev.fencing.java.libraries.Operation.Compares;
+import dev.fencing.java.libraries.Operation.Executes;
+import dev.fencing.java.libraries.Operation.Joins;
+import dev.fencing.java.libraries.Operation.Names;
+import dev.fencing.java.libraries.Operation.Negates;
+import dev.fencing.java.libraries.Operation.NoEffect;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Restricts;
+import dev.fencing.java.libraries.Operation.Returns;
+import dev.fencing.java.libraries.Operation.Same;
+import dev.fencing.java.libraries.Operation.Verb;
+import dev.fencing.java.libraries.Operation.WritesEntity;
 
 /** JPA's criteria: updates and deletes that are built call by call, of entities and their attributes. */
 final class Criteria {

@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 import java.util.List;
 import java.util.Optional;
@@ -217,7 +217,7 @@ public final class DataSources {
 
     /** Whether an object of this type keeps the connection that it was given when it was opened. */
     public static boolean holdsConnection(String type) {
-        return Transactions.isSession(type) || type.endsWith("Statement");
+        return TransactionApis.isSession(type) || type.endsWith("Statement");
     }
 
     /** Whether a type's transactions are not made of JDBC commits on the calling thread. */

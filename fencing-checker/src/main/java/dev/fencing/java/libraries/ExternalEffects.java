@@ -1,7 +1,7 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Returns;
-import dev.fencing.code.library.Operation.Sends;
+import dev.fencing.java.libraries.Operation.Returns;
+import dev.fencing.java.libraries.Operation.Sends;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;

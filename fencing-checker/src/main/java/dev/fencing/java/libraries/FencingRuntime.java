@@ -1,10 +1,10 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.BeginsExecution;
-import dev.fencing.code.library.Operation.Fences;
-import dev.fencing.code.library.Operation.Passes;
-import dev.fencing.code.library.Operation.Returns;
-import dev.fencing.code.library.Operation.ReturnsOutcome;
+import dev.fencing.java.libraries.Operation.BeginsExecution;
+import dev.fencing.java.libraries.Operation.Fences;
+import dev.fencing.java.libraries.Operation.Passes;
+import dev.fencing.java.libraries.Operation.Returns;
+import dev.fencing.java.libraries.Operation.ReturnsOutcome;
 import java.util.List;
 import java.util.Set;
 

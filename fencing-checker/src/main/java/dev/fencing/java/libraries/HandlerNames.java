@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 /**
  * The qualified names that show a method to handle requests. Unlike {@link RequestHandlers}, these lists accept writes,

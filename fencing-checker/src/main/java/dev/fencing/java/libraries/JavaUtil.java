@@ -1,6 +1,6 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Returns;
+import dev.fencing.java.libraries.Operation.Returns;
 
 /**
  * The JDK collections that hold bind values, listed so that wildcard imports resolve, and the methods that return

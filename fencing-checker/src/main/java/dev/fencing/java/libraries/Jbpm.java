@@ -1,6 +1,6 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.WritesEntity;
+import dev.fencing.java.libraries.Operation.WritesEntity;
 
 /** The commands of jBPM, which pass their constructor argument to the JPA provider. */
 final class Jbpm {

@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 /**
  * What the Java form of a Kotlin expression leaves out. The decompiler writes it as a comment behind the expression,

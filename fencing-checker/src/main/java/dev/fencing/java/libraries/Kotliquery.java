@@ -1,9 +1,9 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Prepares;
-import dev.fencing.code.library.Operation.Values;
+import dev.fencing.java.libraries.Operation.Executes;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Prepares;
+import dev.fencing.java.libraries.Operation.Values;
 
 /** kotliquery. A query counts as executed where it becomes an action, which the session then runs. */
 final class Kotliquery {

@@ -1,8 +1,8 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Prepares;
-import dev.fencing.code.library.Operation.ReturnsName;
-import dev.fencing.code.library.Operation.WritesTable;
+import dev.fencing.java.libraries.Operation.Prepares;
+import dev.fencing.java.libraries.Operation.ReturnsName;
+import dev.fencing.java.libraries.Operation.WritesTable;
 
 /** The statement objects that a custom change returns for Liquibase to run. */
 final class Liquibase {

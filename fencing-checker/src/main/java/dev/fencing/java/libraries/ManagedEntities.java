@@ -1,6 +1,6 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.rule.EntityOperations;
+import dev.fencing.finding.EntityOperations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

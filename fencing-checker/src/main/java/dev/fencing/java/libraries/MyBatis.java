@@ -1,15 +1,15 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.AddsClause;
-import dev.fencing.code.library.Operation.BeginsClauses;
-import dev.fencing.code.library.Operation.BeginsRow;
-import dev.fencing.code.library.Operation.Clause;
-import dev.fencing.code.library.Operation.EndsGroup;
-import dev.fencing.code.library.Operation.NoEffect;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Renders;
-import dev.fencing.code.library.Operation.Runs;
-import dev.fencing.code.library.Operation.Values;
+import dev.fencing.java.libraries.Operation.AddsClause;
+import dev.fencing.java.libraries.Operation.BeginsClauses;
+import dev.fencing.java.libraries.Operation.BeginsRow;
+import dev.fencing.java.libraries.Operation.Clause;
+import dev.fencing.java.libraries.Operation.EndsGroup;
+import dev.fencing.java.libraries.Operation.NoEffect;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Renders;
+import dev.fencing.java.libraries.Operation.Runs;
+import dev.fencing.java.libraries.Operation.Values;
 import java.util.List;
 import java.util.Set;
 

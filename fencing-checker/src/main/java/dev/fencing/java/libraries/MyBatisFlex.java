@@ -1,12 +1,12 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.MayWrite;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Returns;
-import dev.fencing.code.library.Operation.Runs;
-import dev.fencing.code.library.Operation.Values;
-import dev.fencing.code.library.Operation.WritesEntity;
-import dev.fencing.code.library.Operation.WritesOwn;
+import dev.fencing.java.libraries.Operation.MayWrite;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Returns;
+import dev.fencing.java.libraries.Operation.Runs;
+import dev.fencing.java.libraries.Operation.Values;
+import dev.fencing.java.libraries.Operation.WritesEntity;
+import dev.fencing.java.libraries.Operation.WritesOwn;
 import java.util.Set;
 
 /** {@code com.mybatisflex}: mappers and services with generated SQL. */

@@ -1,20 +1,20 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Assigns;
-import dev.fencing.code.library.Operation.Compares;
-import dev.fencing.code.library.Operation.CreatesWrapper;
-import dev.fencing.code.library.Operation.Narrows;
-import dev.fencing.code.library.Operation.NoEffect;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Restricts;
-import dev.fencing.code.library.Operation.Returns;
-import dev.fencing.code.library.Operation.Runs;
-import dev.fencing.code.library.Operation.RunsPart;
-import dev.fencing.code.library.Operation.Values;
-import dev.fencing.code.library.Operation.Verb;
-import dev.fencing.code.library.Operation.Writes;
-import dev.fencing.code.library.Operation.WritesEntity;
-import dev.fencing.code.library.Operation.WritesOwn;
+import dev.fencing.java.libraries.Operation.Assigns;
+import dev.fencing.java.libraries.Operation.Compares;
+import dev.fencing.java.libraries.Operation.CreatesWrapper;
+import dev.fencing.java.libraries.Operation.Narrows;
+import dev.fencing.java.libraries.Operation.NoEffect;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Restricts;
+import dev.fencing.java.libraries.Operation.Returns;
+import dev.fencing.java.libraries.Operation.Runs;
+import dev.fencing.java.libraries.Operation.RunsPart;
+import dev.fencing.java.libraries.Operation.Values;
+import dev.fencing.java.libraries.Operation.Verb;
+import dev.fencing.java.libraries.Operation.Writes;
+import dev.fencing.java.libraries.Operation.WritesEntity;
+import dev.fencing.java.libraries.Operation.WritesOwn;
 import java.util.List;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.IgnoresSql;
-import dev.fencing.code.library.Operation.Logs;
+import dev.fencing.java.libraries.Operation.IgnoresSql;
+import dev.fencing.java.libraries.Operation.Logs;
 import java.util.Set;
 
 /** Methods that take strings and never execute them: loggers, metrics, traces, print streams and comparisons. */

@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 /** The data of {@link EntryTypes}. {@code EntryTypesTest} compares it and the library tables with the real jars. */
 final class NonWritingMethods {

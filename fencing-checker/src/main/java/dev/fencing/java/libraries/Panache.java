@@ -1,13 +1,13 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Returns;
-import dev.fencing.code.library.Operation.Runs;
-import dev.fencing.code.library.Operation.RunsPart;
-import dev.fencing.code.library.Operation.Values;
-import dev.fencing.code.library.Operation.Verb;
-import dev.fencing.code.library.Operation.WritesOwn;
+import dev.fencing.java.libraries.Operation.Language;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Returns;
+import dev.fencing.java.libraries.Operation.Runs;
+import dev.fencing.java.libraries.Operation.RunsPart;
+import dev.fencing.java.libraries.Operation.Values;
+import dev.fencing.java.libraries.Operation.Verb;
+import dev.fencing.java.libraries.Operation.WritesOwn;
 import java.util.List;
 import java.util.stream.Stream;
 

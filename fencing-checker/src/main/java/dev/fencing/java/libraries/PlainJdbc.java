@@ -1,15 +1,15 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Batches;
-import dev.fencing.code.library.Operation.Binds;
-import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.FetchesResult;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Prepares;
-import dev.fencing.code.library.Operation.Returns;
-import dev.fencing.code.library.Operation.Runs;
-import dev.fencing.code.library.Operation.Values;
-import dev.fencing.code.library.Operation.WritesRow;
+import dev.fencing.java.libraries.Operation.Batches;
+import dev.fencing.java.libraries.Operation.Binds;
+import dev.fencing.java.libraries.Operation.Executes;
+import dev.fencing.java.libraries.Operation.FetchesResult;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Prepares;
+import dev.fencing.java.libraries.Operation.Returns;
+import dev.fencing.java.libraries.Operation.Runs;
+import dev.fencing.java.libraries.Operation.Values;
+import dev.fencing.java.libraries.Operation.WritesRow;
 
 /** {@code java.sql} */
 final class PlainJdbc {

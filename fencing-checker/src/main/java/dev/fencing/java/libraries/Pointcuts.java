@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ public final class Pointcuts {
     private static final Pattern NAME_PATTERN = Pattern.compile("[\\w.$*]+\\+?");
 
     private final AdvisedMethod method;
-    private final Map<Definition, Match> known = new HashMap<>();
+    private final Map<Definition, UncertainMatch> known = new HashMap<>();
 
     public Pointcuts(AdvisedMethod method) {
         this.method = method;
@@ -51,25 +51,25 @@ public final class Pointcuts {
     }
 
     public boolean maySelect(Definition pointcut) {
-        return match(pointcut) != Match.NEVER;
+        return match(pointcut) != UncertainMatch.NEVER;
     }
 
-    private Match match(Definition pointcut) {
+    private UncertainMatch match(Definition pointcut) {
         // The first entry ends a cycle of definitions.
-        if (known.putIfAbsent(pointcut, Match.MAYBE) == null) {
+        if (known.putIfAbsent(pointcut, UncertainMatch.MAYBE) == null) {
             String text = pointcut.expression()
                     .replaceAll("\\s(?:or|OR)\\s", " || ")
                     .replaceAll("\\s(?:and|AND)\\s", " && ")
                     .replaceAll("\\s(?:not|NOT)\\s", " ! ");
             known.put(pointcut, ofPointcut(text, pointcut.scope()));
         }
-        return known.getOrDefault(pointcut, Match.MAYBE);
+        return known.getOrDefault(pointcut, UncertainMatch.MAYBE);
     }
 
-    private Match ofPointcut(String text, Scope scope) {
+    private UncertainMatch ofPointcut(String text, Scope scope) {
         return combine(text, operand -> {
             String negated = operand.replaceFirst("^[!\\s]+", "");
-            Match match = ofDesignator(negated, scope);
+            UncertainMatch match = ofDesignator(negated, scope);
             long negations = operand.chars()
                     .limit(operand.length() - negated.length())
                     .filter(each -> each == '!')
@@ -78,10 +78,10 @@ public final class Pointcuts {
         });
     }
 
-    private Match ofDesignator(String text, Scope scope) {
+    private UncertainMatch ofDesignator(String text, Scope scope) {
         Matcher parts = DESIGNATOR.matcher(text);
         if (!parts.matches()) {
-            return Match.MAYBE;
+            return UncertainMatch.MAYBE;
         }
         String argument = parts.group(2).strip();
         String type = scope.parameterType(argument).orElse(argument);
@@ -91,24 +91,24 @@ public final class Pointcuts {
             case "" -> ofPointcut(argument, scope);
             case "execution" -> ofSignature(argument);
             case "within" -> ofType(argument);
-            case "bean" -> argument.matches("[\\w.*]+") ? method.isOfBean(argument) : Match.MAYBE;
-            case "target" -> isType ? method.isIn(type) : Match.MAYBE;
-            case "@annotation" -> isType ? method.has(type) : Match.MAYBE;
-            case "@within", "@target" -> isType ? method.isInClassWith(type) : Match.MAYBE;
+            case "bean" -> argument.matches("[\\w.*]+") ? method.isOfBean(argument) : UncertainMatch.MAYBE;
+            case "target" -> isType ? method.isIn(type) : UncertainMatch.MAYBE;
+            case "@annotation" -> isType ? method.has(type) : UncertainMatch.MAYBE;
+            case "@within", "@target" -> isType ? method.isInClassWith(type) : UncertainMatch.MAYBE;
             default ->
                 scope.pointcut(parts.group(1)).stream()
                         .map(this::match)
-                        .reduce(Match::either)
-                        .orElse(Match.MAYBE);
+                        .reduce(UncertainMatch::either)
+                        .orElse(UncertainMatch.MAYBE);
         };
     }
 
     /** Matches {@code @Annotation modifiers Result Type.name(parameters) throws Exception}. */
-    private Match ofSignature(String signature) {
+    private UncertainMatch ofSignature(String signature) {
         Matcher parts = SIGNATURE.matcher(signature);
         List<String> words = parts.matches() ? words(parts.group(1)) : List.of();
         if (words.size() < 2) {
-            return Match.MAYBE;
+            return UncertainMatch.MAYBE;
         }
         // An annotation after the modifiers is that of the result's type.
         List<String> annotations =
@@ -119,42 +119,42 @@ public final class Pointcuts {
                 && parts.group(3) == null;
         return annotations.stream()
                 .map(each -> method.has(each.substring(1)))
-                .reduce(ofMethod(words.get(words.size() - 1)), Match::and)
-                .and(asksNoMore ? Match.ALWAYS : Match.MAYBE);
+                .reduce(ofMethod(words.get(words.size() - 1)), UncertainMatch::and)
+                .and(asksNoMore ? UncertainMatch.ALWAYS : UncertainMatch.MAYBE);
     }
 
-    private Match ofMethod(String pattern) {
+    private UncertainMatch ofMethod(String pattern) {
         int dot = pattern.lastIndexOf('.');
         String name = pattern.substring(dot + 1);
         if (!name.matches("[\\w$*]+")) {
-            return Match.MAYBE;
+            return UncertainMatch.MAYBE;
         } else if (dot < 0) {
             return method.isNamed(name);
         }
         String type = pattern.substring(0, dot);
         // In "shop.web..*(..)", the last wildcard is the method's name.
-        Match owner = type.endsWith(".")
+        UncertainMatch owner = type.endsWith(".")
                 ? ofType(type + ".*")
-                        .or(ofType(type.substring(0, type.length() - 1)).and(Match.MAYBE))
+                        .or(ofType(type.substring(0, type.length() - 1)).and(UncertainMatch.MAYBE))
                 : ofType(type);
         return owner.and(method.isNamed(name));
     }
 
     /** A negation is not understood here, because another of the method's types may satisfy it. */
-    private Match ofType(String pattern) {
+    private UncertainMatch ofType(String pattern) {
         return combine(pattern, operand -> {
             List<String> words = words(operand);
             if (words.isEmpty() || !words.stream().limit(words.size() - 1L).allMatch(Pointcuts::isAnnotation)) {
-                return Match.MAYBE;
+                return UncertainMatch.MAYBE;
             }
             String last = words.get(words.size() - 1);
-            Match named = last.startsWith("(") && last.endsWith(")")
+            UncertainMatch named = last.startsWith("(") && last.endsWith(")")
                     ? ofType(last.substring(1, last.length() - 1))
-                    : NAME_PATTERN.matcher(last).matches() ? method.isIn(last.replace("+", "")) : Match.MAYBE;
+                    : NAME_PATTERN.matcher(last).matches() ? method.isIn(last.replace("+", "")) : UncertainMatch.MAYBE;
             return words.stream()
                     .limit(words.size() - 1L)
                     .map(each -> method.isInClassWith(each.substring(1)))
-                    .reduce(named, Match::and);
+                    .reduce(named, UncertainMatch::and);
         });
     }
 
@@ -162,10 +162,10 @@ public final class Pointcuts {
         return word.startsWith("@") && NAME.matcher(word.substring(1)).matches();
     }
 
-    private static Match combine(String text, Function<String, Match> operand) {
+    private static UncertainMatch combine(String text, Function<String, UncertainMatch> operand) {
         return split(text, "||")
-                .map(each -> split(each, "&&").map(operand).reduce(Match.ALWAYS, Match::and))
-                .reduce(Match.NEVER, Match::or);
+                .map(each -> split(each, "&&").map(operand).reduce(UncertainMatch.ALWAYS, UncertainMatch::and))
+                .reduce(UncertainMatch.NEVER, UncertainMatch::or);
     }
 
     private static List<String> words(String text) {

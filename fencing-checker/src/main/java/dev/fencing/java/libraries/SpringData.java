@@ -1,7 +1,7 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.WritesEntity;
-import dev.fencing.code.library.Operation.WritesOwn;
+import dev.fencing.java.libraries.Operation.WritesEntity;
+import dev.fencing.java.libraries.Operation.WritesOwn;
 import java.util.List;
 import java.util.Set;
 

@@ -1,17 +1,17 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Binds;
-import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Opens;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Passes;
-import dev.fencing.code.library.Operation.Prepares;
-import dev.fencing.code.library.Operation.Runs;
-import dev.fencing.code.library.Operation.RunsEach;
-import dev.fencing.code.library.Operation.RunsFiles;
-import dev.fencing.code.library.Operation.Values;
-import dev.fencing.code.library.Operation.WrapsValues;
-import dev.fencing.code.library.Operation.WritesTable;
+import dev.fencing.java.libraries.Operation.Binds;
+import dev.fencing.java.libraries.Operation.Executes;
+import dev.fencing.java.libraries.Operation.Opens;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Passes;
+import dev.fencing.java.libraries.Operation.Prepares;
+import dev.fencing.java.libraries.Operation.Runs;
+import dev.fencing.java.libraries.Operation.RunsEach;
+import dev.fencing.java.libraries.Operation.RunsFiles;
+import dev.fencing.java.libraries.Operation.Values;
+import dev.fencing.java.libraries.Operation.WrapsValues;
+import dev.fencing.java.libraries.Operation.WritesTable;
 
 /** {@code org.springframework.jdbc}: the templates, the client and the simple insert. */
 public final class SpringJdbc {

@@ -1,13 +1,13 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Binds;
-import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Passes;
-import dev.fencing.code.library.Operation.Prepares;
-import dev.fencing.code.library.Operation.Returns;
-import dev.fencing.code.library.Operation.Runs;
-import dev.fencing.code.library.Operation.Values;
+import dev.fencing.java.libraries.Operation.Binds;
+import dev.fencing.java.libraries.Operation.Executes;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Passes;
+import dev.fencing.java.libraries.Operation.Prepares;
+import dev.fencing.java.libraries.Operation.Returns;
+import dev.fencing.java.libraries.Operation.Runs;
+import dev.fencing.java.libraries.Operation.Values;
 
 /** R2DBC, as the driver offers it and through Spring's {@code DatabaseClient}. */
 final class SpringR2dbc {

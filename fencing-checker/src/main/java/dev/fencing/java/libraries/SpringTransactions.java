@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 import java.util.List;
 import java.util.Set;
@@ -137,7 +137,7 @@ public final class SpringTransactions {
 
     /** Whether a version of Spring reads a {@code @Transactional}. A wildcard import can leave its name unqualified. */
     public static boolean readsAnnotation(String type, boolean isSpring5) {
-        return type.equals(Transactions.ANNOTATION)
+        return type.equals(TransactionApis.ANNOTATION)
                 || type.startsWith(Frameworks.SPRING)
                 || type.equals(isSpring5 ? JAVAX_ANNOTATION : "jakarta.transaction.Transactional");
     }

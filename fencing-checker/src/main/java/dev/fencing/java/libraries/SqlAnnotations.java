@@ -1,8 +1,8 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 import static java.util.Map.entry;
 
-import dev.fencing.code.library.Operation.Language;
+import dev.fencing.java.libraries.Operation.Language;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 import java.util.List;
 import java.util.Set;

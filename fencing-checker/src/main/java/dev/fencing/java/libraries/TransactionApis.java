@@ -1,10 +1,10 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** How Spring, Jakarta, JDBI and jOOQ run code in a transaction. */
-public final class Transactions {
+public final class TransactionApis {
 
     private static final Pattern JOINING = Pattern.compile(
             "org\\.springframework\\.(jdbc\\.core\\..*Jdbc(Template|Operations|Client|Insert|DaoSupport)|data\\.jdbc\\.core\\.JdbcAggregate\\w+|orm\\..*Template)"
@@ -13,7 +13,7 @@ public final class Transactions {
 
     public static final String ANNOTATION = "Transactional";
 
-    private Transactions() {}
+    private TransactionApis() {}
 
     /** Whether a method runs its callback in a transaction that is bound to the thread. */
     public static boolean bindsToThread(String receiverType, String method) {

@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 /** The settings of Spring's templates. Enum constants are given by their simple names. */
 public final class TransactionSettings {
@@ -7,7 +7,7 @@ public final class TransactionSettings {
 
     /** Whether objects of a type run callbacks in transactions. */
     public static boolean isTemplate(String type) {
-        return Transactions.bindsToThread(type, "execute");
+        return TransactionApis.bindsToThread(type, "execute");
     }
 
     /** Whether a setter of a template decides in which transaction its callback runs. */

@@ -1,31 +1,31 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 /**
  * An answer that may be uncertain, such as whether a pointcut selects a method. Only a certain answer can be negated.
  */
-public enum Match {
+public enum UncertainMatch {
     NEVER,
     MAYBE,
     ALWAYS;
 
-    static Match of(boolean isPossible, boolean isCertain) {
+    static UncertainMatch of(boolean isPossible, boolean isCertain) {
         return isCertain ? ALWAYS : isPossible ? MAYBE : NEVER;
     }
 
-    Match and(Match other) {
+    UncertainMatch and(UncertainMatch other) {
         return compareTo(other) < 0 ? this : other;
     }
 
-    Match or(Match other) {
+    UncertainMatch or(UncertainMatch other) {
         return compareTo(other) > 0 ? this : other;
     }
 
-    Match not() {
+    UncertainMatch not() {
         return of(this != ALWAYS, this == NEVER);
     }
 
     /** Returns the answer if it is not known which of two applies. */
-    public Match either(Match other) {
+    public UncertainMatch either(UncertainMatch other) {
         return this == other ? this : MAYBE;
     }
 }

@@ -1,11 +1,11 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
-import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Lists;
-import dev.fencing.code.library.Operation.Outcome;
-import dev.fencing.code.library.Operation.Passes;
-import dev.fencing.code.library.Operation.Prepares;
-import dev.fencing.code.library.Operation.Values;
+import dev.fencing.java.libraries.Operation.Executes;
+import dev.fencing.java.libraries.Operation.Lists;
+import dev.fencing.java.libraries.Operation.Outcome;
+import dev.fencing.java.libraries.Operation.Passes;
+import dev.fencing.java.libraries.Operation.Prepares;
+import dev.fencing.java.libraries.Operation.Values;
 
 /** The SQL client of Vert.x. */
 final class Vertx {

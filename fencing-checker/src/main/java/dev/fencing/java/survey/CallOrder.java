@@ -1,24 +1,24 @@
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.execution.TransactionalAnnotation;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.survey.StatementOrder;
-import dev.fencing.rule.survey.SurveyedStatement;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.execution.TransactionalAnnotation;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sqlrules.survey.StatementOrder;
+import dev.fencing.sqlrules.survey.SurveyedStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -151,7 +151,7 @@ final class CallOrder implements StatementOrder {
     @Override
     public boolean isOnlyOfRequests(SurveyedStatement statement) {
         Set<Member> above = Links.of(graph).above(sites(statement).stream().map(Site::member));
-        Roles roles = new Roles(graph.module());
+        MemberRoles roles = new MemberRoles(graph.module());
         return jobs(statement).isEmpty()
                 && above.stream()
                         .noneMatch(each ->
@@ -188,7 +188,8 @@ final class CallOrder implements StatementOrder {
         for (Expression.Call call : body.syntax().calls()) {
             if (call.arguments().stream()
                     .anyMatch(each -> Trees.isFunction(each) && each.span().contains(end))) {
-                if (Transactions.mayFlush(body.owner(call), call.name()) || Transactions.passesHandle(call.name())) {
+                if (TransactionApis.mayFlush(body.owner(call), call.name())
+                        || TransactionApis.passesHandle(call.name())) {
                     return call.span().contains(site.span());
                 } else if (call.name().matches("submit|execute|schedule|\\w+Async")) {
                     return false;

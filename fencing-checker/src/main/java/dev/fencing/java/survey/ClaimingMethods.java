@@ -1,13 +1,13 @@
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.rule.survey.InferredTable;
-import dev.fencing.rule.survey.SurveyedStatement;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.sqlrules.survey.InferredTable;
+import dev.fencing.sqlrules.survey.SurveyedStatement;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -1,23 +1,23 @@
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.DatabaseTypes;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.RowLocks;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.SurveyedJob.Guard;
-import dev.fencing.rule.parse.TableReads;
+import dev.fencing.finding.SurveyedJob.Guard;
+import dev.fencing.java.jobs.entities.LockingLoads;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.DatabaseTypes;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sqlrules.parse.TableReads;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -127,9 +127,9 @@ final class EarlierReads {
             if (call.arguments().stream().anyMatch(each -> isCallbackAround(each, at)) && runsTransaction(body, call)) {
                 return Optional.of(call.span());
             } else if (call.span().end() <= at.span().start()) {
-                if (Transactions.begins(body.owner(call), call.name())) {
+                if (TransactionApis.begins(body.owner(call), call.name())) {
                     found = Optional.of(new Span(call.span().start(), at.span().end()));
-                } else if (Transactions.ends(call.name())) {
+                } else if (TransactionApis.ends(call.name())) {
                     found = Optional.empty();
                 }
             }
@@ -143,13 +143,13 @@ final class EarlierReads {
 
     /** Many applications wrap the template in a helper of their own. */
     private boolean runsTransaction(TypedBody body, Expression.Call call) {
-        return Transactions.mayFlush(body.owner(call), call.name())
-                || Transactions.passesHandle(call.name())
+        return TransactionApis.mayFlush(body.owner(call), call.name())
+                || TransactionApis.passesHandle(call.name())
                 || sourcesOf(body, call)
                         .anyMatch(helper ->
                                 new DeclaredTransactions(graph).of(helper).isPresent()
                                         || graph.body(helper).syntax().calls().stream()
-                                                .anyMatch(each -> Transactions.mayFlush(
+                                                .anyMatch(each -> TransactionApis.mayFlush(
                                                         graph.body(helper).owner(each), each.name())));
     }
 
@@ -228,7 +228,7 @@ final class EarlierReads {
             return Set.of();
         }
         String owner = body.owner(call);
-        boolean isDatabase = Transactions.mayQuery(owner)
+        boolean isDatabase = TransactionApis.mayQuery(owner)
                 || orm.isRepository(owner)
                 || DatabaseTypes.of(graph.module()).contains(owner);
         Stream<String> declared = body.targets(call).stream()
@@ -245,7 +245,7 @@ final class EarlierReads {
         if (!found.isEmpty()) {
             return found;
         }
-        return new RowLocks(graph.module()).areTakenBy(body, call)
+        return new LockingLoads(graph.module()).areTakenBy(body, call)
                         || call.name().equals("forUpdate")
                 ? Set.of(Read.LOCKING)
                 : isDatabase ? Set.of(Read.PLAIN) : Set.of();

@@ -1,27 +1,27 @@
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.Dispatch;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.SurveyedJob.Protection;
+import dev.fencing.finding.SurveyedJob.Protection;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.JobDispatch;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -238,7 +238,7 @@ final class JobList {
                         || (caller.equals(entry) && !job.code().test(link.call()))) {
                     continue;
                 }
-                if (new Dispatch(graph).runsJob(entry, caller, link.call(), callee)) {
+                if (new JobDispatch(graph).runsJob(entry, caller, link.call(), callee)) {
                     add(new Job(
                             callee,
                             Form.DISPATCHED,

@@ -1,30 +1,30 @@
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.jobs.EffectCalls;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.BatchParts;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.paths.OpenType;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.survey.JobList.Run;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.SurveyedJob;
-import dev.fencing.rule.SurveyedJob.Form;
-import dev.fencing.rule.SurveyedJob.Guard;
-import dev.fencing.rule.SurveyedJob.Written;
-import dev.fencing.rule.survey.DeclaredSteps;
-import dev.fencing.rule.survey.JobTableSearch;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.JobStep;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.SurveyedJob;
+import dev.fencing.finding.SurveyedJob.Form;
+import dev.fencing.finding.SurveyedJob.Guard;
+import dev.fencing.finding.SurveyedJob.Written;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.BatchParts;
+import dev.fencing.java.jobs.execution.EffectCalls;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.OpenType;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.survey.JobList.Run;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.survey.DeclaredSteps;
+import dev.fencing.sqlrules.survey.JobTableSearch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -78,7 +78,7 @@ public final class JobSurvey {
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final Paths paths;
-    private final StoredValues stored;
+    private final LikelyStores stored;
     private final EarlierReads reads;
     private final WriteForms forms;
     private @Nullable List<Run> all;
@@ -87,7 +87,7 @@ public final class JobSurvey {
         this.orm = orm;
         this.graph = orm.graph();
         this.paths = paths;
-        this.stored = new StoredValues(orm);
+        this.stored = new LikelyStores(orm);
         this.reads = new EarlierReads(orm);
         this.forms = new WriteForms(orm);
     }
@@ -234,7 +234,7 @@ public final class JobSurvey {
             }
             PathStep step = trail.step();
             String table = step.table();
-            boolean isChange = StoredValues.isChange(step);
+            boolean isChange = LikelyStores.isChange(step);
             if (isChange && stored.isOfGetter(step)) {
                 continue;
             } else if (stored.needsChildren(step)

@@ -1,33 +1,33 @@
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.WriterAdvice;
-import dev.fencing.code.checks.entities.OrmWrites;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityChanges;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.TransactionalAnnotation;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.checks.entities.OrmWrites;
+import dev.fencing.java.jobs.entities.EntityChanges;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.entities.SavingCalls;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.TransactionalAnnotation;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.fixes.WriterAdvice;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells the survey which changes to entities are likely to be stored, and which entities were loaded. */
-final class StoredValues {
+final class LikelyStores {
     private final OrmAnalysis orm;
     private final CallGraph graph;
     private final EntityChanges edits;
@@ -48,7 +48,7 @@ final class StoredValues {
     private final Map<Member, Boolean> byHand = new HashMap<>();
     private final Map<Member, Set<Map.Entry<Span, FencedTable>>> editedTables = new HashMap<>();
 
-    StoredValues(OrmAnalysis orm) {
+    LikelyStores(OrmAnalysis orm) {
         this.orm = orm;
         this.graph = orm.graph();
         this.edits = orm.changes().withoutGetters();
@@ -86,7 +86,7 @@ final class StoredValues {
     /** Whether a change is only to a collection that is stored in another table than its owner's. */
     boolean sparesOwner(PathStep change) {
         String table = change.reach().table().name().name();
-        List<Change> ofOwner = editsIn(change.member()).stream()
+        List<ObjectChange> ofOwner = editsIn(change.member()).stream()
                 .filter(site -> site.at().span().equals(change.at().span()))
                 .map(site -> site.origin().change())
                 .filter(each -> rows(edits.affected(each).stream()).contains(table))
@@ -165,7 +165,7 @@ final class StoredValues {
                 || byHand.computeIfAbsent(member, key -> {
                     TypedBody body = graph.body(member);
                     return body.syntax().calls().stream()
-                            .anyMatch(call -> Transactions.mayFlush(body.owner(call), call.name()));
+                            .anyMatch(call -> TransactionApis.mayFlush(body.owner(call), call.name()));
                 });
     }
 
@@ -198,7 +198,7 @@ final class StoredValues {
     private Set<String> loadedIn(Member member, Set<Member> ofJob) {
         TypedBody body = graph.body(member);
         Stream<Entity> changed = editsIn(member).stream()
-                .filter(site -> site.origin().source() == Change.Source.MANAGED)
+                .filter(site -> site.origin().source() == ObjectChange.Source.MANAGED)
                 .flatMap(site -> orm.changes().affected(site.origin().change()).stream());
         Stream<Entity> saved = body.syntax().calls().stream()
                 .filter(call -> call.arguments().size() == 1
@@ -214,17 +214,17 @@ final class StoredValues {
     }
 
     /** A helper may get a new entity from this job, and a loaded one from other code. */
-    private boolean isLoaded(Member helper, Set<Change.Origin> origins, Set<Member> ofJob) {
-        Worklist<Map.Entry<Member, Change.Origin>> pending = Worklist.of(List.of());
+    private boolean isLoaded(Member helper, Set<ObjectChange.Origin> origins, Set<Member> ofJob) {
+        Worklist<Map.Entry<Member, ObjectChange.Origin>> pending = Worklist.of(List.of());
         origins.forEach(origin -> pending.add(Map.entry(helper, origin)));
-        for (Map.Entry<Member, Change.Origin> next : pending) {
+        for (Map.Entry<Member, ObjectChange.Origin> next : pending) {
             Member member = next.getKey();
-            Change.Origin origin = next.getValue();
+            ObjectChange.Origin origin = next.getValue();
             if (orm.origins().mayBeLoaded(member, Set.of(origin))) {
                 List<CallGraph.Site> calls = graph.callers(member).stream()
                         .filter(site -> ofJob.contains(site.caller()))
                         .toList();
-                if (origin.source() != Change.Source.PARAMETER || calls.isEmpty()) {
+                if (origin.source() != ObjectChange.Source.PARAMETER || calls.isEmpty()) {
                     return true;
                 }
                 calls.forEach(site -> orm.origins()

@@ -1,15 +1,15 @@
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.survey.CallOrder.Site;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.survey.CallOrder.Site;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.rule.survey.InferredTable;
-import dev.fencing.rule.survey.SurveyedStatement;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.sqlrules.survey.InferredTable;
+import dev.fencing.sqlrules.survey.SurveyedStatement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

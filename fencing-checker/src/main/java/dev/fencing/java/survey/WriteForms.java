@@ -1,35 +1,35 @@
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.WriterAdvice;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.NewRows;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.VersionedEntities;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.SurveyedJob.Form;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.survey.SqlForms;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
+import dev.fencing.finding.SurveyedJob.Form;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.jobs.entities.InsertingSaves;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.entities.SavingCalls;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.VersionedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.reporting.fixes.WriterAdvice;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.survey.SqlForms;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -155,7 +155,7 @@ final class WriteForms {
 
     /** A library generates the statement from the name of its method, or of a repository's. */
     private Form generated(PathStep write, EarlierReads.Source source, boolean hasLoaded) {
-        if (StoredValues.isChange(write)) {
+        if (LikelyStores.isChange(write)) {
             return changesOnlySaved(write) ? Form.INSERTS : Form.SAVES_LOADED;
         }
         TypedBody body = graph.body(write.member());
@@ -177,7 +177,7 @@ final class WriteForms {
             return Form.INSERTS;
         } else if (hasLoaded) {
             return Form.SAVES_LOADED;
-        } else if (StoredValues.isCascade(write)) {
+        } else if (LikelyStores.isCascade(write)) {
             return Form.INSERTS;
         } else if (!SavingCalls.saves(body, call) || !(name.startsWith("save") || name.equals("merge"))) {
             return Form.UNKNOWN;
@@ -198,7 +198,7 @@ final class WriteForms {
             return true;
         }
         return hasNewKey(member, save, entity)
-                || (isKeyGenerated(entity) && !NewRows.areGivenOldKey(orm, member, save, entity));
+                || (isKeyGenerated(entity) && !InsertingSaves.areGivenOldKey(orm, member, save, entity));
     }
 
     /**
@@ -235,10 +235,10 @@ final class WriteForms {
 
     /** If no code is seen to assign the key, it may get any value. */
     private boolean hasNewKey(Member member, Expression.Call save, Entity entity) {
-        return NewRows.areSavedBy(orm, member, save, entity)
+        return InsertingSaves.areSavedBy(orm, member, save, entity)
                 && Budget.separately(() -> orm.entities().keyFields(entity).stream()
                                 .anyMatch(key -> key.field().initializer().isPresent()
-                                        || !NewRows.valuesOf(orm, member, save, entity, key)
+                                        || !InsertingSaves.valuesOf(orm, member, save, entity, key)
                                                 .isEmpty()))
                         .orElse(false);
     }
@@ -247,7 +247,7 @@ final class WriteForms {
     private boolean changesOnlySaved(PathStep change) {
         return orm.changesIn(change.member()).stream()
                 .filter(site -> site.at().span().equals(change.at().span()))
-                .allMatch(site -> site.origin().source() == Change.Source.SAVED);
+                .allMatch(site -> site.origin().source() == ObjectChange.Source.SAVED);
     }
 
     /** A derived query such as {@code deleteByCreatedBefore} has its condition in its name. */

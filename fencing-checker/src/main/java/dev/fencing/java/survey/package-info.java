@@ -1,5 +1,5 @@
 /** Describes each job and its writes for the survey. It reads a finished check, and reports no finding. */
 @NullMarked
-package dev.fencing.code.survey;
+package dev.fencing.java.survey;
 
 import org.jspecify.annotations.NullMarked;

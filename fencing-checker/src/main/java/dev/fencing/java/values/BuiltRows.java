@@ -1,8 +1,8 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Value.Fragment;
-import dev.fencing.text.Expansion;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Value.Fragment;
+import dev.fencing.java.values.strings.Expansion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

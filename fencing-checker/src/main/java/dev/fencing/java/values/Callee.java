@@ -1,7 +1,7 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.LibraryTypes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

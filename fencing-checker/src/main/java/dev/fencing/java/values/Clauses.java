@@ -1,9 +1,9 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.code.library.Operation.Clause;
-import dev.fencing.code.tree.Span;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.libraries.Operation.Clause;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;

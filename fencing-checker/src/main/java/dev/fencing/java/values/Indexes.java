@@ -1,6 +1,6 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.stream.Stream;
 

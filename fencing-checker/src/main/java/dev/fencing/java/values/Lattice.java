@@ -1,9 +1,9 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Provenance;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.budget.Budget;
+import dev.fencing.java.budget.Budget;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;

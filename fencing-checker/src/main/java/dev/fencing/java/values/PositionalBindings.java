@@ -1,9 +1,9 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse.Bound;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse.Bound;
+import dev.fencing.sqlrules.parse.BindParameters;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -86,7 +86,7 @@ public final class PositionalBindings {
                 .ifPresent(sequence -> setFrom(firstCounted, sequence.value(), sequence.declared()));
     }
 
-    Optional<Bound> get(int position, Placeholders placeholders) {
+    Optional<Bound> get(int position, BindParameters placeholders) {
         int parameters = placeholders.count();
         boolean fromStart = position <= placeholders.beforeGaps();
         boolean fromEnd = parameters - position < placeholders.afterGaps();

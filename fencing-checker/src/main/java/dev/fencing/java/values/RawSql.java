@@ -1,7 +1,7 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;

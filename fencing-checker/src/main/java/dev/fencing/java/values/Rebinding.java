@@ -1,6 +1,6 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

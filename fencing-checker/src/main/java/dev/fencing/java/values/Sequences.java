@@ -1,10 +1,10 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Value.Row;
-import dev.fencing.code.value.Value.Sequence;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Value.Row;
+import dev.fencing.java.values.Value.Sequence;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

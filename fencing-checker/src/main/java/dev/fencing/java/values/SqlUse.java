@@ -1,18 +1,18 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.code.library.Library;
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.WriteSite.Effect;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.WriteSite.Effect;
+import dev.fencing.java.libraries.Library;
+import dev.fencing.java.libraries.Operation.Language;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.table.TableName;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -352,7 +352,7 @@ public final class SqlUse {
     }
 
     /** Returns the binding of a parameter; see {@link Bindings#boundTo}. */
-    public Optional<Bound> bound(String written, int ordinal, Placeholders parameters) {
+    public Optional<Bound> bound(String written, int ordinal, BindParameters parameters) {
         return find(written, ordinal, parameters)
                 .map(found -> rebinding.isUnproved() || is(Trait.REBOUND) ? found.unproved() : found);
     }
@@ -370,14 +370,14 @@ public final class SqlUse {
         return Stream.concat(
                 named.all().values().stream(),
                 parsed(parser)
-                        .map(Placeholders::in)
+                        .map(BindParameters::in)
                         .distinct()
                         .flatMap(parameters -> IntStream.rangeClosed(1, parameters.count())
                                 .boxed()
                                 .flatMap(index -> positional.get(index, parameters).stream())));
     }
 
-    private Optional<Bound> find(String written, int ordinal, Placeholders parameters) {
+    private Optional<Bound> find(String written, int ordinal, BindParameters parameters) {
         if (!rows.isEmpty()) {
             return rows.stream()
                     .map(row -> row.bound(written, ordinal, parameters)

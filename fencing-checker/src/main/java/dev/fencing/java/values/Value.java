@@ -1,12 +1,12 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Provenance;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -191,7 +191,7 @@ public sealed interface Value {
     }
 
     /** A builder that takes clauses as strings. */
-    record Clauses(dev.fencing.code.value.Clauses clauses, List<Variable> cells) implements Value {
+    record Clauses(dev.fencing.java.values.Clauses clauses, List<Variable> cells) implements Value {
         @Override
         public Value in(List<Variable> heap) {
             return new Clauses(clauses, heap);

@@ -1,7 +1,7 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

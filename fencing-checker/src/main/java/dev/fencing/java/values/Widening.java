@@ -1,8 +1,8 @@
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,5 +1,5 @@
 /** The abstract values of the analysis: strings, statements under construction, bindings and write results. */
 @NullMarked
-package dev.fencing.code.value;
+package dev.fencing.java.values;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,9 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.xml.XmlNode.Element;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.xml.XmlNode.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -26,7 +26,7 @@ final class DynamicTags {
                 .forEach((name, value) ->
                         tokens.add(name + "=" + SPACE.matcher(value.strip()).replaceAll(" ")));
         SqlText text = tag.text();
-        tokens.add(StatementDigest.of(text, 0, text.length(), Dialects.named("auto"))
+        tokens.add(StatementDigest.of(text, 0, text.length(), DialectNames.named("auto"))
                 .hash());
     }
 

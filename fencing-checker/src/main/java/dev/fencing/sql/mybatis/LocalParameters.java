@@ -1,7 +1,7 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.xml.XmlNode.Element;
+import dev.fencing.sql.xml.XmlNode.Element;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.xml.SyntaxException;
-import dev.fencing.xml.XmlFile;
-import dev.fencing.xml.XmlNode;
-import dev.fencing.xml.XmlNode.Element;
+import dev.fencing.sql.xml.SyntaxException;
+import dev.fencing.sql.xml.XmlFile;
+import dev.fencing.sql.xml.XmlNode;
+import dev.fencing.sql.xml.XmlNode.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ public final class MapperSql {
      * @param fragments returns the fragments that a {@code refid} may refer to
      */
     public static MapperTexts ofElement(Element element, Function<String, List<Element>> fragments) {
-        MapperTextReader reader = new MapperTextReader(fragments);
-        MapperText body = reader.body(element);
+        MapperTreeReader reader = new MapperTreeReader(fragments);
+        MapperTree body = reader.body(element);
         List<String> gaps = new ArrayList<>(reader.gaps());
         List<SqlText> texts = MapperVariants.of(body, gaps::add).stream()
                 .map(reader.locals()::resolve)
@@ -37,7 +37,7 @@ public final class MapperSql {
         boolean onlyReads = element.name().startsWith("select") && PlainQuery.is(body);
         return new MapperTexts(
                 texts,
-                MapperText.isDynamic(body) || !reader.locals().isEmpty(),
+                MapperTree.isDynamic(body) || !reader.locals().isEmpty(),
                 onlyReads ? List.of() : gaps,
                 reader.tags());
     }
@@ -49,7 +49,7 @@ public final class MapperSql {
 
     /** Removes options such as {@code jdbcType=BIGINT} from the parameters of a statement that has no dynamic tags. */
     public static SqlText plain(SqlText text) {
-        return MapperTextReader.plain(text, Map.of());
+        return MapperTreeReader.plain(text, Map.of());
     }
 
     /**

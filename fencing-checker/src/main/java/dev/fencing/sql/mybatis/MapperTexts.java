@@ -1,7 +1,7 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.List;
 
 /**

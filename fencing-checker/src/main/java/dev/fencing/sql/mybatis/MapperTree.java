@@ -1,4 +1,4 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
 import dev.fencing.sql.SqlText;
 import java.util.LinkedHashMap;
@@ -12,13 +12,13 @@ import java.util.Optional;
  *
  * @see <a href="https://mybatis.org/mybatis-3/dynamic-sql.html">MyBatis: dynamic SQL</a>
  */
-sealed interface MapperText {
+sealed interface MapperTree {
 
     /** Static SQL. */
-    record Plain(SqlText text) implements MapperText {}
+    record Plain(SqlText text) implements MapperTree {}
 
     /** A concatenation of parts. */
-    record Sequence(List<MapperText> parts) implements MapperText {
+    record Sequence(List<MapperTree> parts) implements MapperTree {
         public Sequence {
             parts = List.copyOf(parts);
         }
@@ -29,7 +29,7 @@ sealed interface MapperText {
      *
      * @param number identifies the choice within its statement; choices with the same number take the same alternative
      */
-    record Choice(int number, List<MapperText> alternatives, int start) implements MapperText {
+    record Choice(int number, List<MapperTree> alternatives, int start) implements MapperTree {
         public Choice {
             alternatives = List.copyOf(alternatives);
         }
@@ -41,8 +41,8 @@ sealed interface MapperText {
      * body produces nothing.
      */
     record Trimmed(
-            MapperText body, String prefix, String suffix, List<String> prefixes, List<String> suffixes, int start)
-            implements MapperText {
+            MapperTree body, String prefix, String suffix, List<String> prefixes, List<String> suffixes, int start)
+            implements MapperTree {
         public Trimmed {
             prefixes = List.copyOf(prefixes);
             suffixes = List.copyOf(suffixes);
@@ -50,7 +50,7 @@ sealed interface MapperText {
     }
 
     /** The body of a {@code <foreach>}. It is expanded twice, so that the separator appears in the SQL. */
-    record Repeated(MapperText body, String open, String separator, String close, int start) implements MapperText {}
+    record Repeated(MapperTree body, String open, String separator, String close, int start) implements MapperTree {}
 
     /**
      * Decides which alternative a {@link Choice} takes, by returning its index. If it returns {@link #UNKNOWN}, the
@@ -89,7 +89,7 @@ sealed interface MapperText {
         if (this instanceof Sequence sequence) {
 
             boolean separated = true;
-            for (MapperText part : sequence.parts()) {
+            for (MapperTree part : sequence.parts()) {
                 SqlText next = part.expand(decision, spaced);
                 if (next.length() > 0) {
                     if (spaced
@@ -141,9 +141,9 @@ sealed interface MapperText {
     }
 
     /** Returns whether a statement has parts that may be omitted or repeated. */
-    static boolean isDynamic(MapperText text) {
+    static boolean isDynamic(MapperTree text) {
         if (text instanceof Sequence sequence) {
-            return sequence.parts().stream().anyMatch(MapperText::isDynamic);
+            return sequence.parts().stream().anyMatch(MapperTree::isDynamic);
         }
         return text instanceof Choice
                 || text instanceof Repeated
@@ -154,13 +154,13 @@ sealed interface MapperText {
      * Returns the independent choices of a statement, in order. Choices that share a number have the same test, so only
      * the first of them is returned.
      */
-    static List<Choice> choices(MapperText text) {
+    static List<Choice> choices(MapperTree text) {
         Map<Integer, Choice> found = new LinkedHashMap<>();
         collect(text, found);
         return List.copyOf(found.values());
     }
 
-    private static void collect(MapperText text, Map<Integer, Choice> found) {
+    private static void collect(MapperTree text, Map<Integer, Choice> found) {
         if (text instanceof Choice choice) {
             found.putIfAbsent(choice.number(), choice);
             choice.alternatives().forEach(part -> collect(part, found));

@@ -1,10 +1,10 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.xml.XmlComments;
-import dev.fencing.xml.XmlNode;
-import dev.fencing.xml.XmlNode.Element;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.xml.XmlComments;
+import dev.fencing.sql.xml.XmlNode;
+import dev.fencing.sql.xml.XmlNode.Element;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses the body of a mapper statement, including the fragments that it refers to. */
-final class MapperTextReader {
+final class MapperTreeReader {
 
     private static final int MAX_DEPTH = 32;
     private static final int MAX_PARTS = 20_000;
@@ -31,7 +31,7 @@ final class MapperTextReader {
     private int choices;
     private int parts;
 
-    MapperTextReader(Function<String, List<Element>> fragments) {
+    MapperTreeReader(Function<String, List<Element>> fragments) {
         this.fragments = fragments;
     }
 
@@ -51,28 +51,28 @@ final class MapperTextReader {
         return tags.digest();
     }
 
-    MapperText body(Element element) {
+    MapperTree body(Element element) {
         element.attribute("lang")
                 .filter(lang -> !lang.matches("(?i)(?:.*\\.)?(?:xml|raw)(?:LanguageDriver)?"))
                 .ifPresent(lang -> gaps.add("the language driver " + lang + " is not supported"));
         return sequence(element, Map.of(), 0);
     }
 
-    private MapperText sequence(Element element, Map<String, String> properties, int depth) {
-        List<MapperText> parts = new ArrayList<>();
+    private MapperTree sequence(Element element, Map<String, String> properties, int depth) {
+        List<MapperTree> parts = new ArrayList<>();
         for (XmlNode child : element.children()) {
             if (child instanceof XmlNode.Text text) {
-                parts.add(new MapperText.Plain(plain(text.text(), properties)));
+                parts.add(new MapperTree.Plain(plain(text.text(), properties)));
             } else if (child instanceof XmlNode.Comment comment) {
-                parts.add(new MapperText.Plain(XmlComments.sql(comment)));
+                parts.add(new MapperTree.Plain(XmlComments.sql(comment)));
             } else if (child instanceof Element dynamic) {
                 parts.add(dynamic(withProperties(dynamic, properties), properties, depth + 1));
             }
         }
-        return new MapperText.Sequence(parts);
+        return new MapperTree.Sequence(parts);
     }
 
-    private MapperText dynamic(Element element, Map<String, String> properties, int depth) {
+    private MapperTree dynamic(Element element, Map<String, String> properties, int depth) {
         // Nested includes can grow exponentially, so an element past the limits is treated as unknown SQL (a hole).
         if (depth > MAX_DEPTH || parts++ > MAX_PARTS) {
             return hole(
@@ -94,7 +94,7 @@ final class MapperTextReader {
             case "set" -> trimmed(element, properties, depth, "SET", List.of(","), List.of(","));
             case "trim" -> trim(element, properties, depth);
             case "foreach" ->
-                new MapperText.Repeated(
+                new MapperTree.Repeated(
                         sequence(element, properties, depth),
                         element.attribute("open").orElse(""),
                         element.attribute("separator").orElse(""),
@@ -110,8 +110,8 @@ final class MapperTextReader {
         };
     }
 
-    private MapperText choose(Element element, Map<String, String> properties, int depth) {
-        List<MapperText> alternatives = new ArrayList<>();
+    private MapperTree choose(Element element, Map<String, String> properties, int depth) {
+        List<MapperTree> alternatives = new ArrayList<>();
         boolean always = false;
         for (Element branch : element.elements()) {
             tags.add(branch);
@@ -123,19 +123,19 @@ final class MapperTextReader {
         }
         return alternatives.size() == 2
                 ? either(element, element.elements().get(0), alternatives.get(0), alternatives.get(1))
-                : new MapperText.Choice(choices++, alternatives, element.start());
+                : new MapperTree.Choice(choices++, alternatives, element.start());
     }
 
     /** Creates a two-way choice. All choices with the same test expression take the same alternative. */
-    private MapperText either(Element element, Element tested, MapperText ifTrue, MapperText otherwise) {
+    private MapperTree either(Element element, Element tested, MapperTree ifTrue, MapperTree otherwise) {
         PartCondition test = PartCondition.of(tested.attribute("test").orElse(""));
         int number = tests.computeIfAbsent(test.text(), text -> choices++);
-        return new MapperText.Choice(
+        return new MapperTree.Choice(
                 number, test.negated() ? List.of(otherwise, ifTrue) : List.of(ifTrue, otherwise), element.start());
     }
 
-    private MapperText trim(Element element, Map<String, String> properties, int depth) {
-        return new MapperText.Trimmed(
+    private MapperTree trim(Element element, Map<String, String> properties, int depth) {
+        return new MapperTree.Trimmed(
                 sequence(element, properties, depth),
                 element.attribute("prefix").orElse(""),
                 element.attribute("suffix").orElse(""),
@@ -144,22 +144,22 @@ final class MapperTextReader {
                 element.start());
     }
 
-    private MapperText trimmed(
+    private MapperTree trimmed(
             Element element,
             Map<String, String> properties,
             int depth,
             String prefix,
             List<String> prefixes,
             List<String> suffixes) {
-        MapperText body = sequence(element, properties, depth);
+        MapperTree body = sequence(element, properties, depth);
         if (prefix.equals("WHERE")
                 && element.text().text().isBlank()
                 && element.elements().stream().allMatch(child -> child.name().equals("foreach"))) {
             // This <where> contains only <foreach> elements. For empty collections MyBatis drops the whole WHERE
             // clause.
-            body = new MapperText.Choice(choices++, List.of(body, nothing()), element.start());
+            body = new MapperTree.Choice(choices++, List.of(body, nothing()), element.start());
         }
-        return new MapperText.Trimmed(body, prefix, "", prefixes, suffixes, element.start());
+        return new MapperTree.Trimmed(body, prefix, "", prefixes, suffixes, element.start());
     }
 
     private static List<String> overrides(Element element, String attribute) {
@@ -169,7 +169,7 @@ final class MapperTextReader {
                 .toList();
     }
 
-    private MapperText include(Element element, Map<String, String> properties, int depth) {
+    private MapperTree include(Element element, Map<String, String> properties, int depth) {
         Map<String, String> inner = new HashMap<>(properties);
         for (Element property : element.elements()) {
             inner.put(
@@ -177,13 +177,13 @@ final class MapperTextReader {
                     withProperties(property, properties).attribute("value").orElse(""));
         }
         String id = element.attribute("refid").orElse("");
-        List<MapperText> found = fragments.apply(id).stream()
+        List<MapperTree> found = fragments.apply(id).stream()
                 .map(fragment -> sequence(fragment, inner, depth))
                 .toList();
         if (found.isEmpty()) {
             return hole(element, "the fragment " + id + " was not found");
         }
-        return found.size() == 1 ? found.get(0) : new MapperText.Choice(choices++, found, element.start());
+        return found.size() == 1 ? found.get(0) : new MapperTree.Choice(choices++, found, element.start());
     }
 
     /**
@@ -228,12 +228,12 @@ final class MapperTextReader {
         return replaced.append(text.slice(from, text.length())).build();
     }
 
-    private static MapperText nothing() {
-        return new MapperText.Sequence(List.of());
+    private static MapperTree nothing() {
+        return new MapperTree.Sequence(List.of());
     }
 
-    private MapperText hole(Element element, String reason) {
+    private MapperTree hole(Element element, String reason) {
         gaps.add(reason);
-        return new MapperText.Plain(SqlText.builder().hole(element.start()).build());
+        return new MapperTree.Plain(SqlText.builder().hole(element.start()).build());
     }
 }

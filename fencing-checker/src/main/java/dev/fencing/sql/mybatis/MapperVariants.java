@@ -1,8 +1,8 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
-import dev.fencing.mapper.MapperText.Choice;
-import dev.fencing.mapper.MapperText.Decision;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.mybatis.MapperTree.Choice;
+import dev.fencing.sql.mybatis.MapperTree.Decision;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,11 +26,11 @@ final class MapperVariants {
 
     private MapperVariants() {}
 
-    static List<SqlText> of(MapperText text, Consumer<String> gaps) {
+    static List<SqlText> of(MapperTree text, Consumer<String> gaps) {
         if (PlainQuery.is(text)) {
             return List.of(text.expand(choice -> 0));
         }
-        List<Choice> choices = MapperText.choices(text);
+        List<Choice> choices = MapperTree.choices(text);
         List<Map<Integer, Integer>> decisions = combinations(choices) <= MAX_COMBINATIONS
                 ? all(choices)
                 : choices.size() <= MAX_CHOICES ? oneAtATime(choices) : List.of();

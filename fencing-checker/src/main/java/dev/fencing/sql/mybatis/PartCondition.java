@@ -1,4 +1,4 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

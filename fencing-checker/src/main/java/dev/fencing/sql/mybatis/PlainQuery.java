@@ -1,11 +1,11 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
-import dev.fencing.mapper.MapperText.Choice;
-import dev.fencing.mapper.MapperText.Plain;
-import dev.fencing.mapper.MapperText.Repeated;
-import dev.fencing.mapper.MapperText.Sequence;
-import dev.fencing.mapper.MapperText.Trimmed;
 import dev.fencing.sql.Verbs;
+import dev.fencing.sql.mybatis.MapperTree.Choice;
+import dev.fencing.sql.mybatis.MapperTree.Plain;
+import dev.fencing.sql.mybatis.MapperTree.Repeated;
+import dev.fencing.sql.mybatis.MapperTree.Sequence;
+import dev.fencing.sql.mybatis.MapperTree.Trimmed;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -28,7 +28,7 @@ final class PlainQuery {
 
     private PlainQuery() {}
 
-    static boolean is(MapperText text) {
+    static boolean is(MapperTree text) {
         return reads(text) && !writes(text);
     }
 
@@ -36,14 +36,14 @@ final class PlainQuery {
      * Returns whether the SQL outside all dynamic tags contains SELECT or FROM. FROM is enough, because the start of a
      * query may be substituted, as in <code>${select} FROM inventory</code>.
      */
-    private static boolean reads(MapperText text) {
+    private static boolean reads(MapperTree text) {
         return text instanceof Sequence sequence
                 ? sequence.parts().stream().anyMatch(PlainQuery::reads)
                 : text instanceof Plain plain
                         && QUERY.matcher(plain.text().text()).find();
     }
 
-    static boolean writes(MapperText text) {
+    static boolean writes(MapperTree text) {
         if (text instanceof Plain plain) {
             return !isComment(plain.text().text()) && writes(plain.text().text());
         }
@@ -56,14 +56,14 @@ final class PlainQuery {
                     || writes(repeated.close())
                     || writes(repeated.body());
         }
-        List<MapperText> parts = text instanceof Sequence sequence
+        List<MapperTree> parts = text instanceof Sequence sequence
                 ? sequence.parts()
                 : text instanceof Choice choice ? choice.alternatives() : List.of();
         return parts.stream().anyMatch(PlainQuery::writes);
     }
 
     /**
-     * Returns whether the text is one SQL block comment, which is how {@link MapperTextReader} represents an XML
+     * Returns whether the text is one SQL block comment, which is how {@link MapperTreeReader} represents an XML
      * comment.
      */
     private static boolean isComment(String text) {

@@ -1,8 +1,8 @@
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.xml.XmlNode;
-import dev.fencing.xml.XmlNode.Element;
+import dev.fencing.sql.xml.XmlNode;
+import dev.fencing.sql.xml.XmlNode.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,5 +1,5 @@
 /** Expands MyBatis dynamic SQL, from mapper files and annotations, into its variants. */
 @NullMarked
-package dev.fencing.mapper;
+package dev.fencing.sql.mybatis;
 
 import org.jspecify.annotations.NullMarked;

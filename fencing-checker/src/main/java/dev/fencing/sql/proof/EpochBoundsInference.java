@@ -1,12 +1,12 @@
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
-import dev.fencing.proof.EpochBounds.Bound;
-import dev.fencing.proof.EpochBounds.Culprit;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.sql.syntax.BooleanExpression.Operator;
-import dev.fencing.sql.syntax.InPredicate;
-import dev.fencing.write.Condition;
+import dev.fencing.sql.proof.EpochBounds.Bound;
+import dev.fencing.sql.proof.EpochBounds.Culprit;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.syntax.clauses.BooleanExpression.Operator;
+import dev.fencing.sql.syntax.clauses.InPredicate;
+import dev.fencing.sql.writes.Condition;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

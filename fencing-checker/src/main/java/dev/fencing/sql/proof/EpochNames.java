@@ -1,9 +1,9 @@
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.procedural.Variables;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
+import dev.fencing.sql.writes.WriteScope;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -146,7 +146,7 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
                     ? Optional.of(new EpochRef("variable " + variable, List.of(token)))
                     : Optional.empty();
         }
-        Variables variables = writeScope.variables();
+        RoutineVariables variables = writeScope.variables();
         if (variables.others().contains(value.nameOf(token))) {
             return Optional.empty();
         }

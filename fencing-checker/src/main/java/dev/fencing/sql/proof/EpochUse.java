@@ -1,4 +1,4 @@
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
 import dev.fencing.sql.Token;
 

@@ -1,12 +1,12 @@
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.ObjectName;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.sql.syntax.ValueRows;
+import dev.fencing.sql.syntax.clauses.ObjectName;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.clauses.ValueRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
-import dev.fencing.table.Wording;
+import dev.fencing.sql.tables.Wording;
 import java.util.Set;
 
 /**

@@ -1,13 +1,13 @@
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
-import dev.fencing.write.CompositeValues;
-import dev.fencing.write.TableReference;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.CompositeValues;
+import dev.fencing.sql.writes.TableReference;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

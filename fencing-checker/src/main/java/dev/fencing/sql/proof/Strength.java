@@ -1,4 +1,4 @@
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
 /** What a write's condition proves about the row's epoch compared with the claim's epoch, from weakest to strongest. */
 public enum Strength {

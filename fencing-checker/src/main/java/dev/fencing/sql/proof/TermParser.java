@@ -1,10 +1,10 @@
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

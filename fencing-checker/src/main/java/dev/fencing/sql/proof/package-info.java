@@ -3,6 +3,6 @@
  * epoch, and works out what a condition proves about a row's epoch.
  */
 @NullMarked
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
 import org.jspecify.annotations.NullMarked;

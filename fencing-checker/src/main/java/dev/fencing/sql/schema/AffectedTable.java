@@ -1,6 +1,6 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param table its definition, if known
  * @param through the view through which it is written, if any
  */
-public record Reached(TableName name, Optional<Table> table, Optional<View> through) {
+public record AffectedTable(TableName name, Optional<Table> table, Optional<View> through) {
 
     /**
      * Returns the name by which the writing statement refers to a column of this table. A view in between may rename

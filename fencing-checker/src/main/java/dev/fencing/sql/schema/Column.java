@@ -1,4 +1,4 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 /**
  * A column of a table.

@@ -1,11 +1,11 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class CreateParser {
             case "RULE" -> into.add(new SchemaChange.Define(at, rule(name, cursor)));
             case "PACKAGE" ->
                 into.add(new SchemaChange.Define(
-                        at, plain(body ? Definition.Kind.PACKAGE_BODY : Definition.Kind.PACKAGE, name)));
+                        at, plain(body ? StoredDefinition.Kind.PACKAGE_BODY : StoredDefinition.Kind.PACKAGE, name)));
             case "FUNCTION", "PROCEDURE", "PROC" -> into.add(new SchemaChange.Define(at, routine(name, cursor)));
             default -> {
                 // The remaining kind is CREATE SCHEMA, which by itself affects no table. Any tables or views that it
@@ -140,11 +140,11 @@ final class CreateParser {
         return names;
     }
 
-    private static Definition plain(Definition.Kind kind, TableName name) {
-        return new Definition(kind, name, List.of(), Optional.empty(), Optional.empty());
+    private static StoredDefinition plain(StoredDefinition.Kind kind, TableName name) {
+        return new StoredDefinition(kind, name, List.of(), Optional.empty(), Optional.empty());
     }
 
-    static Definition routine(TableName name, DdlCursor cursor) {
+    static StoredDefinition routine(TableName name, DdlCursor cursor) {
         Optional<List<String>> parameters = cursor.takeParentheses().map(DropParser::parameters);
         // A LANGUAGE clause indicates a database such as PostgreSQL, where routines with the same name but different
         // parameter types coexist. In other databases, a new routine replaces the one with the same name.
@@ -152,15 +152,15 @@ final class CreateParser {
             cursor.skip();
         }
         boolean overloads = !cursor.atEnd();
-        return new Definition(
-                Definition.Kind.ROUTINE,
+        return new StoredDefinition(
+                StoredDefinition.Kind.ROUTINE,
                 name,
                 overloads ? parameters.orElse(List.of()) : List.of(),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    static Definition trigger(TableName name, DdlCursor cursor) {
+    static StoredDefinition trigger(TableName name, DdlCursor cursor) {
         Optional<TableName> on = Optional.empty();
         Optional<TableName> calls = Optional.empty();
         while (!cursor.atEnd()) {
@@ -173,13 +173,13 @@ final class CreateParser {
                 cursor.skip();
             }
         }
-        return new Definition(Definition.Kind.TRIGGER, name, List.of(), on, calls);
+        return new StoredDefinition(StoredDefinition.Kind.TRIGGER, name, List.of(), on, calls);
     }
 
-    private static Definition rule(TableName name, DdlCursor cursor) {
+    private static StoredDefinition rule(TableName name, DdlCursor cursor) {
         while (!cursor.atEnd() && !cursor.take("TO")) {
             cursor.skip();
         }
-        return new Definition(Definition.Kind.RULE, name, List.of(), cursor.takeName(), Optional.empty());
+        return new StoredDefinition(StoredDefinition.Kind.RULE, name, List.of(), cursor.takeName(), Optional.empty());
     }
 }

@@ -1,4 +1,4 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;

@@ -1,8 +1,8 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,19 +33,19 @@ final class DropParser {
             case "TABLE" -> into.add(new SchemaChange.DropTable(at, name));
             case "VIEW" -> into.add(new SchemaChange.DropView(at, name));
             case "SYNONYM" -> into.add(new SchemaChange.DropSynonym(at, name));
-            case "PACKAGE" -> into.add(undefine(at, Definition.Kind.PACKAGE, name, cursor));
-            case "PACKAGE BODY" -> into.add(undefine(at, Definition.Kind.PACKAGE_BODY, name, cursor));
-            case "TRIGGER" -> into.add(undefine(at, Definition.Kind.TRIGGER, name, cursor));
-            case "RULE" -> into.add(undefine(at, Definition.Kind.RULE, name, cursor));
+            case "PACKAGE" -> into.add(undefine(at, StoredDefinition.Kind.PACKAGE, name, cursor));
+            case "PACKAGE BODY" -> into.add(undefine(at, StoredDefinition.Kind.PACKAGE_BODY, name, cursor));
+            case "TRIGGER" -> into.add(undefine(at, StoredDefinition.Kind.TRIGGER, name, cursor));
+            case "RULE" -> into.add(undefine(at, StoredDefinition.Kind.RULE, name, cursor));
             case "FUNCTION", "PROCEDURE", "PROC", "ROUTINE" ->
-                into.add(undefine(at, Definition.Kind.ROUTINE, name, cursor));
+                into.add(undefine(at, StoredDefinition.Kind.ROUTINE, name, cursor));
             default -> {
                 // DROP SCHEMA is ignored, because it does not name the tables that it drops.
             }
         }
     }
 
-    private static SchemaChange undefine(Tokens at, Definition.Kind kind, TableName name, DdlCursor cursor) {
+    private static SchemaChange undefine(Tokens at, StoredDefinition.Kind kind, TableName name, DdlCursor cursor) {
         Optional<List<String>> parameters = cursor.takeParentheses().map(DropParser::parameters);
         Optional<TableName> on = cursor.take("ON") ? cursor.takeName() : Optional.empty();
         return new SchemaChange.Undefine(at, kind, name, parameters, on);

@@ -1,7 +1,7 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 
 /**

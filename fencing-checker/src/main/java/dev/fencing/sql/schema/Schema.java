@@ -1,7 +1,7 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import dev.fencing.sql.Limit;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,14 +29,14 @@ public final class Schema {
 
     final Map<String, List<View>> views = new HashMap<>();
     final Map<String, List<Synonym>> synonyms = new HashMap<>();
-    /** Routines, triggers and rules, by unqualified name and then by {@link Definition#key}. */
-    final Map<String, Map<String, List<Definition>>> definitions = new LinkedHashMap<>();
+    /** Routines, triggers and rules, by unqualified name and then by {@link StoredDefinition#key}. */
+    final Map<String, Map<String, List<StoredDefinition>>> definitions = new LinkedHashMap<>();
 
     /** Maps the unqualified name of a function to the triggers that call it. */
-    final Map<String, List<Definition>> callers = new HashMap<>();
+    final Map<String, List<StoredDefinition>> callers = new HashMap<>();
 
     /** The statement that made each definition. */
-    final IdentityHashMap<Definition, SchemaChange.Define> statements = new IdentityHashMap<>();
+    final IdentityHashMap<StoredDefinition, SchemaChange.Define> statements = new IdentityHashMap<>();
 
     /** A view. One that is defined by a writable UNION ALL has one entry per SELECT. */
     record View(TableName name, ViewQuery query) {}
@@ -90,7 +90,7 @@ public final class Schema {
     }
 
     /** Returns the routines, triggers and rules that have not been dropped. */
-    public List<Definition> definitions() {
+    public List<StoredDefinition> definitions() {
         return definitions.values().stream()
                 .flatMap(same -> same.values().stream())
                 .flatMap(List::stream)
@@ -98,13 +98,13 @@ public final class Schema {
     }
 
     /** Returns the statement that made one of the {@link #definitions()}. */
-    public SchemaChange.Define statement(Definition definition) {
+    public SchemaChange.Define statement(StoredDefinition definition) {
         return Objects.requireNonNull(statements.get(definition));
     }
 
     /** Returns whether this definition is still current: neither dropped nor replaced. */
     @SuppressWarnings("ReferenceEquality") // a redefinition may be equal to the definition that it replaces
-    public boolean has(Definition definition) {
+    public boolean has(StoredDefinition definition) {
         return definitions
                 .getOrDefault(definition.name().name(), Map.of())
                 .getOrDefault(definition.key(), List.of())
@@ -138,7 +138,7 @@ public final class Schema {
      * and follows views and synonyms. A write to a partition or an inheriting table also affects its parents, and a
      * write to a parent affects its children.
      */
-    public List<Reached> allReached(TableName written, Predicate<Reached> predicate) {
+    public List<AffectedTable> allReached(TableName written, Predicate<AffectedTable> predicate) {
         return search(written, predicate, new ArrayDeque<>());
     }
 
@@ -150,7 +150,7 @@ public final class Schema {
         if (tables.size() + views.size() + synonyms.size() < Limit.ALIAS_DEPTH.value()) {
             return false;
         }
-        Deque<Reached> open = new ArrayDeque<>();
+        Deque<AffectedTable> open = new ArrayDeque<>();
         return search(written, any -> false, open).isEmpty() && !open.isEmpty();
     }
 
@@ -158,15 +158,16 @@ public final class Schema {
      * Searches the tables that a write to the name affects, breadth first, and does not continue past a match. Entries
      * beyond the depth limit remain in {@code open}.
      */
-    private List<Reached> search(TableName written, Predicate<Reached> predicate, Deque<Reached> open) {
-        List<Reached> matches = new ArrayList<>();
-        Visits visits = new Visits();
+    private List<AffectedTable> search(
+            TableName written, Predicate<AffectedTable> predicate, Deque<AffectedTable> open) {
+        List<AffectedTable> matches = new ArrayList<>();
+        VisitedRelations visits = new VisitedRelations();
         Set<Integer> ancestors = new HashSet<>();
-        open.add(new Reached(written, Optional.empty(), Optional.empty()));
+        open.add(new AffectedTable(written, Optional.empty(), Optional.empty()));
         // Allow one step more than the limit, because looking up the table for a name takes a step too.
         for (int depth = 0; depth <= Limit.ALIAS_DEPTH.value() + 1 && !open.isEmpty(); depth++) {
             for (int left = open.size(); left > 0; left--) {
-                Reached next = visits.admit(open.remove()).orElse(null);
+                AffectedTable next = visits.admit(open.remove()).orElse(null);
                 if (next == null || (next.table().isEmpty() && follow(next, open))) {
                     continue;
                 }
@@ -184,15 +185,15 @@ public final class Schema {
      * Adds to {@code open} what a name refers to: its tables, the target of a synonym, or the tables that a view
      * selects from. Returns false if the schema does not know the name.
      */
-    private boolean follow(Reached name, Deque<Reached> open) {
+    private boolean follow(AffectedTable name, Deque<AffectedTable> open) {
         List<Table> named = tables(name.name());
         for (Table table : named) {
-            open.add(new Reached(table.name(), Optional.of(table), name.through()));
+            open.add(new AffectedTable(table.name(), Optional.of(table), name.through()));
         }
         boolean known = !named.isEmpty();
         for (Synonym synonym : synonyms.getOrDefault(name.name().name(), List.of())) {
             if (synonym.name().matches(name.name())) {
-                open.add(new Reached(synonym.of(), Optional.empty(), name.through()));
+                open.add(new AffectedTable(synonym.of(), Optional.empty(), name.through()));
                 known = true;
             }
         }
@@ -205,14 +206,14 @@ public final class Schema {
         return known;
     }
 
-    private Reached through(View view, ViewQuery.From from, Reached name) {
+    private AffectedTable through(View view, ViewQuery.From from, AffectedTable name) {
         Optional<List<String>> columns =
                 tables(from.table()).stream().findFirst().flatMap(Table::columnNames);
-        Reached.View step = new Reached.View(view.query(), from, columns, name.through());
-        return new Reached(from.table(), Optional.empty(), Optional.of(step));
+        AffectedTable.View step = new AffectedTable.View(view.query(), from, columns, name.through());
+        return new AffectedTable(from.table(), Optional.empty(), Optional.of(step));
     }
 
-    private void relatives(Reached reached, Set<Integer> ancestors, Deque<Reached> open) {
+    private void relatives(AffectedTable reached, Set<Integer> ancestors, Deque<AffectedTable> open) {
         Table table = reached.table().orElseThrow();
         // If this table was reached as the parent of a partition, skip its children: a write to one partition does not
         // affect the others.
@@ -220,6 +221,7 @@ public final class Schema {
         ancestors.addAll(table.parents);
         Stream.concat(table.parents.stream(), children.stream())
                 .flatMap(id -> table(id).stream())
-                .forEach(relative -> open.add(new Reached(relative.name(), Optional.of(relative), reached.through())));
+                .forEach(relative ->
+                        open.add(new AffectedTable(relative.name(), Optional.of(relative), reached.through())));
     }
 }

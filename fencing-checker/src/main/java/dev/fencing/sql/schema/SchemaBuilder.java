@@ -1,6 +1,6 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ public final class SchemaBuilder {
 
     private final Schema schema = new Schema();
     private final List<Table> allTables = new ArrayList<>();
-    private final Map<String, List<Definition>> triggersByTable = new HashMap<>();
+    private final Map<String, List<StoredDefinition>> triggersByTable = new HashMap<>();
     private int nextId;
 
     private SchemaBuilder() {}
@@ -105,9 +105,9 @@ public final class SchemaBuilder {
     }
 
     private void define(SchemaChange.Define statement) {
-        Definition newer = statement.definition();
+        StoredDefinition newer = statement.definition();
         schema.statements.put(newer, statement);
-        List<Definition> same = schema.definitions
+        List<StoredDefinition> same = schema.definitions
                 .computeIfAbsent(newer.name().name(), n -> new LinkedHashMap<>())
                 .computeIfAbsent(newer.key(), k -> new ArrayList<>(1));
         same.removeIf(d -> d.isReplacedBy(newer));
@@ -116,14 +116,15 @@ public final class SchemaBuilder {
     }
 
     private void undefine(SchemaChange.Undefine drop) {
-        Map<String, List<Definition>> same = schema.definitions.get(drop.name().name());
+        Map<String, List<StoredDefinition>> same =
+                schema.definitions.get(drop.name().name());
         if (same != null) {
             same.values().forEach(definitions -> definitions.removeIf(d -> d.isDroppedBy(drop)));
             same.values().removeIf(List::isEmpty);
         }
     }
 
-    private void indexTrigger(Definition definition) {
+    private void indexTrigger(StoredDefinition definition) {
         definition
                 .on()
                 .ifPresent(on -> triggersByTable

@@ -1,8 +1,8 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Write;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.Optional;
 
@@ -124,12 +124,12 @@ public sealed interface SchemaChange {
      *
      * @param writes the writes that its statement leaves to a trigger, a trigger function or a rule
      */
-    record Define(Tokens at, Definition definition, List<Write> writes) implements SchemaChange {
+    record Define(Tokens at, StoredDefinition definition, List<Write> writes) implements SchemaChange {
         public Define {
             writes = List.copyOf(writes);
         }
 
-        public Define(Tokens at, Definition definition) {
+        public Define(Tokens at, StoredDefinition definition) {
             this(at, definition, List.of());
         }
     }
@@ -141,6 +141,10 @@ public sealed interface SchemaChange {
      * @param on the table after {@code ON}
      */
     record Undefine(
-            Tokens at, Definition.Kind kind, TableName name, Optional<List<String>> parameters, Optional<TableName> on)
+            Tokens at,
+            StoredDefinition.Kind kind,
+            TableName name,
+            Optional<List<String>> parameters,
+            Optional<TableName> on)
             implements SchemaChange {}
 }

@@ -1,15 +1,15 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.NestedSql;
-import dev.fencing.write.ParsedStatement;
-import dev.fencing.write.parse.WriteFinder;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.writes.NestedSql;
+import dev.fencing.sql.writes.ParsedStatement;
+import dev.fencing.sql.writes.parse.WriteFinder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -91,7 +91,7 @@ public final class SchemaChanges {
     private SchemaChanges() {}
 
     /** Returns the statement's changes in order, ignoring objects that cannot affect the rows of a table. */
-    public static List<SchemaChange> in(Statement statement, Dialect dialect) {
+    public static List<SchemaChange> in(ScriptStatement statement, Dialect dialect) {
         return in(WriteFinder.parse(statement, dialect), dialect);
     }
 

@@ -1,6 +1,6 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param on the table of a trigger or rule
  * @param calls the function that a trigger calls
  */
-public record Definition(
+public record StoredDefinition(
         Kind kind, TableName name, List<String> parameters, Optional<TableName> on, Optional<TableName> calls) {
 
     /** The kind of schema object. */
@@ -25,7 +25,7 @@ public record Definition(
         RULE
     }
 
-    public Definition {
+    public StoredDefinition {
         parameters = List.copyOf(parameters);
     }
 
@@ -38,7 +38,7 @@ public record Definition(
     }
 
     /** Returns whether defining {@code newer} replaces this definition. */
-    boolean isReplacedBy(Definition newer) {
+    boolean isReplacedBy(StoredDefinition newer) {
         return key().equals(newer.key()) && name.matches(newer.name);
     }
 

@@ -1,6 +1,6 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,16 +1,16 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
-import dev.fencing.schema.ViewQuery.From;
-import dev.fencing.schema.ViewQuery.Item;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.SelectItem;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.ViewQuery.From;
+import dev.fencing.sql.schema.ViewQuery.Item;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.SelectItem;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

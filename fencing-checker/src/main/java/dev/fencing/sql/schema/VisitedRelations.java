@@ -1,4 +1,4 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,16 +12,16 @@ import java.util.Set;
  * branches of a UNION ALL, and each route may give the epoch column another name. So a second route is visited as one
  * that hides every column, and further routes are skipped, which keeps the search linear.
  */
-final class Visits {
+final class VisitedRelations {
 
-    private final Map<Object, Reached> first = new HashMap<>();
+    private final Map<Object, AffectedTable> first = new HashMap<>();
     private final Set<Object> visitedTwice = new HashSet<>();
 
     /** Returns the entry to visit for a table or name that the search has reached; empty to skip it. */
     @SuppressWarnings("ReferenceEquality") // each route is its own object, and equals would compare all of its views
-    Optional<Reached> admit(Reached next) {
+    Optional<AffectedTable> admit(AffectedTable next) {
         Object key = next.table().<Object>map(Table::id).orElse(next.name());
-        Reached earlier = first.putIfAbsent(key, next);
+        AffectedTable earlier = first.putIfAbsent(key, next);
         if (earlier == null) {
             return Optional.of(next);
         }
@@ -30,7 +30,7 @@ final class Visits {
         }
         ViewQuery.From from = new ViewQuery.From(next.name(), next.name().name());
         ViewQuery noColumns = new ViewQuery(Optional.empty(), List.of(), List.of(from));
-        Reached.View hiding = new Reached.View(noColumns, from, Optional.empty(), Optional.empty());
-        return Optional.of(new Reached(next.name(), next.table(), Optional.of(hiding)));
+        AffectedTable.View hiding = new AffectedTable.View(noColumns, from, Optional.empty(), Optional.empty());
+        return Optional.of(new AffectedTable(next.name(), next.table(), Optional.of(hiding)));
     }
 }

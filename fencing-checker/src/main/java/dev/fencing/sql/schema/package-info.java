@@ -1,5 +1,5 @@
 /** Parses schema changes and computes the resulting schema. */
 @NullMarked
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import org.jspecify.annotations.NullMarked;

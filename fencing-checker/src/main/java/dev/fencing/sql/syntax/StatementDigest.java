@@ -1,6 +1,9 @@
-package dev.fencing.sql;
+package dev.fencing.sql.syntax;
 
-import dev.fencing.sql.lex.Scanner;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.syntax.lex.Scanner;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;

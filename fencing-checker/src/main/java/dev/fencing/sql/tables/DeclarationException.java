@@ -1,4 +1,4 @@
-package dev.fencing.table;
+package dev.fencing.sql.tables;
 
 /**
  * Thrown for an invalid or conflicting declaration. The message states the problem and the fix, and can be shown

@@ -1,4 +1,4 @@
-package dev.fencing.table;
+package dev.fencing.sql.tables;
 
 import dev.fencing.sql.SqlText;
 import java.util.List;

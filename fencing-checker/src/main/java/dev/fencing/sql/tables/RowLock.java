@@ -1,4 +1,4 @@
-package dev.fencing.table;
+package dev.fencing.sql.tables;
 
 /** Whether a successful claim check of the same transaction holds the row that a statement changes. */
 public enum RowLock {

@@ -1,6 +1,6 @@
-package dev.fencing.table;
+package dev.fencing.sql.tables;
 
-import dev.fencing.table.FencedTable.Comparison;
+import dev.fencing.sql.tables.FencedTable.Comparison;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

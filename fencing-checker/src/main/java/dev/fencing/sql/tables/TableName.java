@@ -1,4 +1,4 @@
-package dev.fencing.table;
+package dev.fencing.sql.tables;
 
 import java.util.Locale;
 import java.util.Optional;

@@ -1,9 +1,9 @@
-package dev.fencing.table;
+package dev.fencing.sql.tables;
 
-import static dev.fencing.table.FencedTable.Comparison.REENTRANT;
-import static dev.fencing.table.FencedTable.Comparison.STRICT;
+import static dev.fencing.sql.tables.FencedTable.Comparison.REENTRANT;
+import static dev.fencing.sql.tables.FencedTable.Comparison.STRICT;
 
-import dev.fencing.table.FencedTable.Comparison;
+import dev.fencing.sql.tables.FencedTable.Comparison;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
-package dev.fencing.write;
+package dev.fencing.sql.writes;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package dev.fencing.write;
+package dev.fencing.sql.writes;
 
 import dev.fencing.sql.Tokens;
 import java.util.List;

@@ -1,7 +1,7 @@
-package dev.fencing.write;
+package dev.fencing.sql.writes;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.Optional;
 
 /**

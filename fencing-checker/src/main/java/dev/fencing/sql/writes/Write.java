@@ -1,8 +1,8 @@
-package dev.fencing.write;
+package dev.fencing.sql.writes;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.SyntaxFault;
+import dev.fencing.sql.syntax.clauses.SyntaxFault;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
-package dev.fencing.write;
+package dev.fencing.sql.writes;
 
-import dev.fencing.sql.procedural.Variables;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public record WriteScope(
         Kind kind,
-        Variables variables,
+        RoutineVariables variables,
         Optional<TableName> firesOn,
         Optional<String> routine,
         List<TableReference> loops,
@@ -35,7 +35,7 @@ public record WriteScope(
 
     /** Creates a scope without variables. */
     public WriteScope(Kind kind, Optional<TableName> firesOn, Optional<String> routine) {
-        this(kind, Variables.NONE, firesOn, routine, List.of(), false);
+        this(kind, RoutineVariables.NONE, firesOn, routine, List.of(), false);
     }
 
     /** The kind of code that contains a write. */
@@ -56,7 +56,7 @@ public record WriteScope(
     }
 
     /** Returns a copy with the given variables. */
-    public WriteScope with(Variables known) {
+    public WriteScope with(RoutineVariables known) {
         return new WriteScope(kind, known, firesOn, routine, loops, boundElsewhere);
     }
 

@@ -1,4 +1,4 @@
-package dev.fencing.write;
+package dev.fencing.sql.writes;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package dev.fencing.xml;
+package dev.fencing.sql.xml;
 
 /** Thrown when a file is not valid XML, YAML or JSON. */
 public final class SyntaxException extends Exception {

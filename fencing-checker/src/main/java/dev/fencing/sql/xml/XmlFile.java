@@ -1,4 +1,4 @@
-package dev.fencing.xml;
+package dev.fencing.sql.xml;
 
 import com.ctc.wstx.api.WstxInputProperties;
 import com.ctc.wstx.stax.WstxInputFactory;

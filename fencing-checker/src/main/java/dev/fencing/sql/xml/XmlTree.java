@@ -1,4 +1,4 @@
-package dev.fencing.xml;
+package dev.fencing.sql.xml;
 
 import dev.fencing.sql.SqlText;
 import java.util.ArrayDeque;

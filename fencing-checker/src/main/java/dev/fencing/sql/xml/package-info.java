@@ -1,5 +1,5 @@
 /** XML elements and their text, with source positions. */
 @NullMarked
-package dev.fencing.xml;
+package dev.fencing.sql.xml;
 
 import org.jspecify.annotations.NullMarked;

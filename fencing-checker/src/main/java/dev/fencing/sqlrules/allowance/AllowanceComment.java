@@ -1,9 +1,9 @@
-package dev.fencing.rule.allowance;
+package dev.fencing.sqlrules.allowance;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.lex.Characters;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.syntax.lex.Characters;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.fencing.rule.allowance;
+package dev.fencing.sqlrules.allowance;
 
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.message.Diagnostic;
 import java.util.stream.Collectors;
 
 /** The messages about invalid and unused allowances. */

@@ -1,14 +1,14 @@
-package dev.fencing.rule.allowance;
+package dev.fencing.sqlrules.allowance;
 
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.parse.ParsedScript.Step;
-import dev.fencing.rule.parse.SortedLists;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Characters;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.lex.Characters;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.parse.ParsedScript.Step;
+import dev.fencing.sqlrules.parse.SortedLists;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,7 @@ final class AllowanceScopes {
 
     /** Returns the scope of a comment, or nothing if it is only the content of a string literal. */
     Optional<Scope> of(AllowanceComment comment) {
-        List<Statement> steps = script.statements();
+        List<ScriptStatement> steps = script.statements();
         int before = lastStatementStartingBefore(comment.start());
         if (comment.wholeFile()) {
             Scope file = new Scope(

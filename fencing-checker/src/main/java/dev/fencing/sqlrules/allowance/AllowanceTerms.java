@@ -1,7 +1,7 @@
-package dev.fencing.rule.allowance;
+package dev.fencing.sqlrules.allowance;
 
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.List;

@@ -1,15 +1,15 @@
-package dev.fencing.rule.allowance;
+package dev.fencing.sqlrules.allowance;
 
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.message.AllowanceSyntax;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.parse.SortedLists;
-import dev.fencing.rule.result.Exemptions;
-import dev.fencing.rule.result.PendingResult;
+import dev.fencing.finding.Finding;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.Declarations;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.message.AllowanceSyntax;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.parse.SortedLists;
+import dev.fencing.sqlrules.result.Exemptions;
+import dev.fencing.sqlrules.result.PendingResult;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
-package dev.fencing.rule.allowance;
+package dev.fencing.sqlrules.allowance;
 
-import dev.fencing.rule.Finding;
+import dev.fencing.finding.Finding;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,24 +12,24 @@ import java.util.stream.Stream;
  * @param fact what the user must verify, as a clause that follows "that"
  * @param advice the annotation and its place, with all premises that are needed there
  */
-public record Offer(String premise, String path, int line, String fact, String advice) {
+public record AssumptionOffer(String premise, String path, int line, String fact, String advice) {
 
     public String question() {
         return "At " + path.substring(path.lastIndexOf('/') + 1) + ":" + line + ", verify that " + fact + ".";
     }
 
     /** Returns the lines that follow the usual fix of a finding. */
-    public static String describe(List<Offer> offers) {
+    public static String describe(List<AssumptionOffer> offers) {
         return offers.isEmpty()
                 ? ""
                 : Stream.concat(
-                                offers.stream().map(Offer::question),
-                                offers.stream().map(Offer::advice))
+                                offers.stream().map(AssumptionOffer::question),
+                                offers.stream().map(AssumptionOffer::advice))
                         .distinct()
                         .collect(Collectors.joining("\n", "\nOr assume what the check cannot see.\n", ""));
     }
 
-    public static String message(Finding finding, List<Offer> offers) {
+    public static String message(Finding finding, List<AssumptionOffer> offers) {
         return finding.message() + (offers.isEmpty() ? "" : " The code may be correct.");
     }
 }

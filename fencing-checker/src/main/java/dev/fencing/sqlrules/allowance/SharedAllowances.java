@@ -1,10 +1,10 @@
-package dev.fencing.rule.allowance;
+package dev.fencing.sqlrules.allowance;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.result.ResultMerger;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sqlrules.result.ResultMerger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

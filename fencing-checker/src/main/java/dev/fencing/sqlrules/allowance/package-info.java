@@ -1,5 +1,5 @@
 /** Allowances, which exempt a deliberate write from the rules. */
 @NullMarked
-package dev.fencing.rule.allowance;
+package dev.fencing.sqlrules.allowance;
 
 import org.jspecify.annotations.NullMarked;

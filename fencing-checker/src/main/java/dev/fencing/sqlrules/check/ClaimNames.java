@@ -1,12 +1,12 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.BoundValue.Selected;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,43 +1,43 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.EpochNames;
-import dev.fencing.proof.EpochUse;
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.claim.ClaimProof;
-import dev.fencing.proof.claim.ClaimSetting;
-import dev.fencing.proof.claim.ClaimVerdict;
-import dev.fencing.proof.claim.Move;
-import dev.fencing.proof.claim.RoutineLock;
-import dev.fencing.proof.claim.RoutineLocks;
-import dev.fencing.proof.fence.InsertProof;
-import dev.fencing.rule.context.ClaimTableEvidence;
-import dev.fencing.rule.context.ConfiguredTables;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.DeletedKeys;
-import dev.fencing.rule.context.EpochBindings;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.fix.FixAdvisor;
-import dev.fencing.rule.message.ClaimMessages;
-import dev.fencing.rule.message.ClaimWrites;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.message.WriteKindNames;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.result.PendingResult;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
-import dev.fencing.write.Writes;
+import dev.fencing.sql.proof.EpochNames;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.claim.ClaimProof;
+import dev.fencing.sql.proof.claim.ClaimSetting;
+import dev.fencing.sql.proof.claim.ClaimVerdict;
+import dev.fencing.sql.proof.claim.Move;
+import dev.fencing.sql.proof.claim.RoutineLock;
+import dev.fencing.sql.proof.claim.RoutineLocks;
+import dev.fencing.sql.proof.fence.InsertProof;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sql.writes.Writes;
+import dev.fencing.sqlrules.context.ClaimTableEvidence;
+import dev.fencing.sqlrules.context.ConfiguredTables;
+import dev.fencing.sqlrules.context.DeclaredTables;
+import dev.fencing.sqlrules.context.DeletedKeys;
+import dev.fencing.sqlrules.context.EpochBindings;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.context.ProtocolCollector;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.fix.FixAdvisor;
+import dev.fencing.sqlrules.message.ClaimMessages;
+import dev.fencing.sqlrules.message.ClaimWrites;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.message.Messages;
+import dev.fencing.sqlrules.message.WriteKindNames;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.result.PendingResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +61,7 @@ final class ClaimRules {
     private final EpochBindings bindings;
     private final ClaimTableEvidence evidence;
     private final EpochCounters counters;
-    private final Protocols protocols;
+    private final ProtocolCollector protocols;
 
     /**
      * The row locks of the stored routine that was checked last, so that its body is searched once for all of its
@@ -74,7 +74,7 @@ final class ClaimRules {
             EpochBindings bindings,
             ClaimTableEvidence evidence,
             EpochCounters counters,
-            Protocols protocols) {
+            ProtocolCollector protocols) {
         this.protocols = protocols;
         this.counters = counters;
         this.origin = origin;

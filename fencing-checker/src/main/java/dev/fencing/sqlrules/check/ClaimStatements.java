@@ -1,33 +1,33 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.claim.ClaimEnd;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.proof.claim.ClaimProof;
-import dev.fencing.proof.claim.ClaimSetting;
-import dev.fencing.proof.claim.ClaimVerdict;
-import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.proof.claim.Grant;
-import dev.fencing.proof.claim.Move;
-import dev.fencing.proof.claim.RowKeys;
-import dev.fencing.proof.claim.StoredEpochs;
-import dev.fencing.proof.fence.JobRowCheck;
-import dev.fencing.proof.fence.JobRowWrite;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.context.ConfiguredTables;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.EpochBindings;
-import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.WriteContext;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.Writes;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.claim.ClaimEnd;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sql.proof.claim.ClaimProof;
+import dev.fencing.sql.proof.claim.ClaimSetting;
+import dev.fencing.sql.proof.claim.ClaimVerdict;
+import dev.fencing.sql.proof.claim.EpochAssignments;
+import dev.fencing.sql.proof.claim.EpochQuery;
+import dev.fencing.sql.proof.claim.Grant;
+import dev.fencing.sql.proof.claim.Move;
+import dev.fencing.sql.proof.claim.RowKeys;
+import dev.fencing.sql.proof.fence.JobRowCheck;
+import dev.fencing.sql.proof.fence.JobRowWrite;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.Writes;
+import dev.fencing.sqlrules.context.ConfiguredTables;
+import dev.fencing.sqlrules.context.DeclaredTables;
+import dev.fencing.sqlrules.context.EpochBindings;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -147,7 +147,7 @@ public record ClaimStatements(Declarations declarations) {
                 || keys.selectsOneRow()
                 || isLimitedToOne(write.at())
                 || (rows.table().declaredKey().isEmpty() && !keys.isList());
-        return isOne ? StoredEpochs.rememberedBy(write, rows.table()) : Set.of();
+        return isOne ? EpochAssignments.rememberedBy(write, rows.table()) : Set.of();
     }
 
     private static boolean isLimitedToOne(Tokens query) {

@@ -1,16 +1,16 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.ProofRules;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.context.WrittenTable;
-import dev.fencing.rule.fix.FixAdvisor;
-import dev.fencing.rule.message.WriteKindNames;
-import dev.fencing.rule.parse.ParsedScript.Step;
-import dev.fencing.schema.Schema;
 import dev.fencing.sql.Dialect;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.context.WrittenTable;
+import dev.fencing.sqlrules.fix.FixAdvisor;
+import dev.fencing.sqlrules.message.WriteKindNames;
+import dev.fencing.sqlrules.parse.ParsedScript.Step;
 
 /**
  * A write to a fenced table or claim table, with the context that the rules need to check it.

@@ -1,20 +1,20 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.classify.SqlStringClassifier;
-import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.rule.context.Modification;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.context.WrittenTable;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.parse.ParsedScript.Step;
-import dev.fencing.rule.result.PendingResult;
-import dev.fencing.schema.Schema;
-import dev.fencing.table.FencedTable;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.classify.SqlStringClassifier;
+import dev.fencing.sqlrules.context.DeclaredTable;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
+import dev.fencing.sqlrules.context.Modification;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.context.WrittenTable;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.parse.ParsedScript.Step;
+import dev.fencing.sqlrules.result.PendingResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 record IndirectWriteRules(SqlOrigin origin, WriteChecker writes, ClaimCheckRules claimChecks) {
 
     List<PendingResult> check(
-            Step step, Write write, Schema schema, IndirectWrites indirect, Predicate<DeclaredTable> isProtected) {
+            Step step, Write write, Schema schema, IndirectWriteFinder indirect, Predicate<DeclaredTable> isProtected) {
         // The write of a trigger is followed from the statement that fires it. The SQL of a library is only a
         // placeholder, and the Java analysis knows what the call does.
         if (indirect.isEmpty()

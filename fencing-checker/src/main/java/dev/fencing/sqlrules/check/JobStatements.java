@@ -1,19 +1,19 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.result.Results;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.message.Messages;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +67,7 @@ public record JobStatements(Declarations declarations) {
 
     /** Removes those writes from a result, because they are not proved to be fenced yet. */
     public CheckResult without(CheckResult inJob, List<WriteSite> fenced) {
-        return Results.filter(inJob, finding -> true, site -> !fenced.contains(site));
+        return ResultFilters.filter(inJob, finding -> true, site -> !fenced.contains(site));
     }
 
     public boolean hasNoEpoch(String table) {

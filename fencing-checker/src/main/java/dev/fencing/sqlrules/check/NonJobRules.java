@@ -1,18 +1,18 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.fence.KeptEpoch;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.context.InsertColumns;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.WriteKindNames;
-import dev.fencing.rule.result.Results;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Write;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.sql.proof.fence.KeptEpoch;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.context.InsertColumns;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.message.WriteKindNames;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.Optional;
 
 /** The rules for the statements of a {@code @NonJobWriter}. */
@@ -53,7 +53,7 @@ final class NonJobRules {
     static CheckResult markAllowed(CheckResult result, WriteContext context) {
         return context.nonJobTables().isEmpty()
                 ? result
-                : Results.map(result, finding -> finding, site -> markAllowed(site, context));
+                : ResultFilters.map(result, finding -> finding, site -> markAllowed(site, context));
     }
 
     private static WriteSite markAllowed(WriteSite site, WriteContext context) {

@@ -1,10 +1,10 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.message.Messages;
 import java.util.Optional;
 
 /** Checks that Java code writes a fenced table only in a matching {@code @FencedWrite} method. */

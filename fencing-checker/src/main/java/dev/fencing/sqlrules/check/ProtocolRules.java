@@ -1,27 +1,27 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.claim.ClaimSetting;
-import dev.fencing.proof.claim.Move;
-import dev.fencing.proof.claim.Protocol;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.rule.fix.FixAdvisor;
-import dev.fencing.rule.message.ClaimMessages;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.ProtocolMessages;
-import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
+import dev.fencing.sql.proof.claim.ClaimSetting;
+import dev.fencing.sql.proof.claim.Move;
+import dev.fencing.sql.proof.claim.Protocol;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sqlrules.context.ProtocolCollector;
+import dev.fencing.sqlrules.fix.FixAdvisor;
+import dev.fencing.sqlrules.message.ClaimMessages;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.message.ProtocolMessages;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  *
  * @param table the table as it is declared
  */
-record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
+record ProtocolRules(ProtocolCollector protocols, ClaimTable table, Wording wording) {
 
     /** Adds the moves of a statement, or of a query in it. */
     void add(ParsedScript script, Tokens at, ClaimSetting setting, List<Move> moves) {
@@ -42,7 +42,7 @@ record ProtocolRules(Protocols protocols, ClaimTable table, Wording wording) {
         List<String> literals = literals(at, setting);
         StatementDigest sql = script.sql().storedDigest(at);
         int line = protocols.line(script.path(), ParsedScript.start(at));
-        protocols.add(name(), new Protocols.Statement(script.path(), line, sql, literals), moves);
+        protocols.add(name(), new ProtocolCollector.Statement(script.path(), line, sql, literals), moves);
     }
 
     /** Notes the statuses that a query asks for, if it reads the epochs of the table. */

@@ -1,25 +1,25 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.EpochUse;
-import dev.fencing.proof.Reason;
-import dev.fencing.proof.fence.FenceProof;
-import dev.fencing.proof.fence.Verdict;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.EpochBindings;
-import dev.fencing.rule.context.InsertColumns;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.context.WrittenTable;
-import dev.fencing.rule.fix.Repeats;
-import dev.fencing.rule.message.ClaimWrites;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.message.MisplacedOr;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
-import dev.fencing.write.Writes;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.proof.fence.FenceProof;
+import dev.fencing.sql.proof.fence.Verdict;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sql.writes.Writes;
+import dev.fencing.sqlrules.context.EpochBindings;
+import dev.fencing.sqlrules.context.InsertColumns;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.context.WrittenTable;
+import dev.fencing.sqlrules.fix.RepeatedWrites;
+import dev.fencing.sqlrules.message.ClaimWrites;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.message.Messages;
+import dev.fencing.sqlrules.message.MisplacedOr;
 import java.util.List;
 import java.util.Optional;
 
@@ -88,8 +88,8 @@ record RowFenceRules(
         boolean isStamped = matchesEqual && ClaimWrites.requiresValue(write.write(), table.epochColumn());
         // An upsert meets its own row whenever a key repeats, and on MySQL the count does not show the refusal.
         boolean isUpsert = Writes.isUpsert(write.write());
-        if ((isStamped || isUpsert) && Repeats.areRefusedBy(table)) {
-            FencedTable reentrant = Repeats.allowedIn(table);
+        if ((isStamped || isUpsert) && RepeatedWrites.areRefusedBy(table)) {
+            FencedTable reentrant = RepeatedWrites.allowedIn(table);
             Diagnostic fixed =
                     advised(diagnose(write, reentrant, verdict).orElse(diagnostic), write, reentrant, verdict);
             return usual.withAdvice(Messages.orReentrant(fixed).advice().keyedAs(usual.advice()));
@@ -102,7 +102,7 @@ record RowFenceRules(
                 && update.writeScope().kind() == WriteScope.Kind.ROUTINE
                 && write.target().epochColumn().isPresent()
                 && diagnostic.rule() == Rule.MissingEpochPredicate;
-        return mayRepeat && Repeats.areRefusedBy(table) ? Messages.orReentrant(usual) : usual;
+        return mayRepeat && RepeatedWrites.areRefusedBy(table) ? Messages.orReentrant(usual) : usual;
     }
 
     private Diagnostic advised(Diagnostic diagnostic, DeclaredWrite write, FencedTable table, Verdict verdict) {

@@ -1,10 +1,10 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.fence.JobRowQuery;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.proof.fence.JobRowQuery;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,24 +1,24 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.rule.context.ProtectionTimeline;
-import dev.fencing.rule.context.TableResolver;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.SchemaMessages;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.parse.ParsedScript.Step;
-import dev.fencing.rule.result.PendingResult;
-import dev.fencing.schema.Column;
-import dev.fencing.schema.DataType;
-import dev.fencing.schema.ForeignKey;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.SchemaChange;
-import dev.fencing.schema.Table;
+import dev.fencing.finding.Indirection;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.Column;
+import dev.fencing.sql.schema.DataType;
+import dev.fencing.sql.schema.ForeignKey;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.DeclaredTable;
+import dev.fencing.sqlrules.context.DeclaredTables;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
+import dev.fencing.sqlrules.context.ProtectionTimeline;
+import dev.fencing.sqlrules.context.TableResolver;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.message.SchemaMessages;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.parse.ParsedScript.Step;
+import dev.fencing.sqlrules.result.PendingResult;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -232,7 +232,8 @@ final class SchemaChecker {
         results.add(
                 declared.hasEpochColumn()
                         ? pending
-                        : pending.through(new Indirection.Link(Set.of(IndirectWrites.link(declared.name(), key)))));
+                        : pending.through(
+                                new Indirection.Link(Set.of(IndirectWriteFinder.link(declared.name(), key)))));
     }
 
     private void checkRedefinition(

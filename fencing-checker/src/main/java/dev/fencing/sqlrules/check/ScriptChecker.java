@@ -1,26 +1,26 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.rule.context.ProtectionTimeline;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.context.WrittenTable;
-import dev.fencing.rule.message.Advice;
-import dev.fencing.rule.message.WriteKindNames;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.parse.ParsedScript.Step;
-import dev.fencing.rule.result.PendingResult;
-import dev.fencing.rule.result.PendingResults;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.SchemaBuilder;
-import dev.fencing.schema.SchemaChange;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.sql.Tokens;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.SchemaBuilder;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sqlrules.context.DeclaredTable;
+import dev.fencing.sqlrules.context.DeclaredTables;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
+import dev.fencing.sqlrules.context.ProtectionTimeline;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.context.WrittenTable;
+import dev.fencing.sqlrules.message.Advice;
+import dev.fencing.sqlrules.message.WriteKindNames;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.parse.ParsedScript.Step;
+import dev.fencing.sqlrules.result.PendingResult;
+import dev.fencing.sqlrules.result.PendingResults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,10 +47,10 @@ final class ScriptChecker {
     private final DeclaredTables tables;
 
     /** What is known to lead to a fenced table before the first statement. */
-    private final IndirectWrites indirectAtStart;
+    private final IndirectWriteFinder indirectAtStart;
 
     /** The same now; null after a schema change, until a write needs it. */
-    private @Nullable IndirectWrites indirect;
+    private @Nullable IndirectWriteFinder indirect;
 
     /** Created at the first schema change, because it copies the whole schema. */
     private @Nullable SchemaBuilder builder;
@@ -68,7 +68,7 @@ final class ScriptChecker {
             WriteChecker writeChecker,
             EpochCounters counters,
             Schema initial,
-            IndirectWrites indirect) {
+            IndirectWriteFinder indirect) {
         this.tables = tables;
         this.indirectAtStart = indirect;
         this.indirect = indirect;
@@ -197,7 +197,7 @@ final class ScriptChecker {
             }
         }
         if (indirect == null) {
-            indirect = indirectAtStart.and(IndirectWrites.in(schema(), tables, timeline.resolver()));
+            indirect = indirectAtStart.and(IndirectWriteFinder.in(schema(), tables, timeline.resolver()));
         }
         writeChecker
                 .indirect()

@@ -1,38 +1,38 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.Migration;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.allowance.Allowances;
-import dev.fencing.rule.allowance.SharedAllowances;
-import dev.fencing.rule.context.ClaimTableEvidence;
-import dev.fencing.rule.context.ConfiguredTables;
-import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.EpochBindings;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.rule.context.ProtectionTimeline;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.context.TableResolver;
-import dev.fencing.rule.parse.HistoryLoader;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.TableNamePrefilter;
-import dev.fencing.rule.result.Exemptions;
-import dev.fencing.rule.result.PendingResult;
-import dev.fencing.rule.result.ResultMerger;
-import dev.fencing.rule.result.Results;
-import dev.fencing.rule.result.ScriptFindings;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.SchemaBuilder;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.Migration;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.SchemaBuilder;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sqlrules.allowance.Allowances;
+import dev.fencing.sqlrules.allowance.SharedAllowances;
+import dev.fencing.sqlrules.context.ClaimTableEvidence;
+import dev.fencing.sqlrules.context.ConfiguredTables;
+import dev.fencing.sqlrules.context.DeclaredTable;
+import dev.fencing.sqlrules.context.DeclaredTables;
+import dev.fencing.sqlrules.context.EpochBindings;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
+import dev.fencing.sqlrules.context.ProtectionTimeline;
+import dev.fencing.sqlrules.context.ProtocolCollector;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.context.TableResolver;
+import dev.fencing.sqlrules.parse.HistoryLoader;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.parse.TableNamePrefilter;
+import dev.fencing.sqlrules.result.Exemptions;
+import dev.fencing.sqlrules.result.PendingResult;
+import dev.fencing.sqlrules.result.ResultFilters;
+import dev.fencing.sqlrules.result.ResultMerger;
+import dev.fencing.sqlrules.result.ScriptFindings;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ import java.util.stream.Stream;
  * Checks SQL against the declared tables. For each script or SQL string, it finds the fenced tables and claim tables,
  * runs the rules and applies the allowances. Thread-safe, unless {@link #collectsStatements} is true.
  */
-public final class SqlChecker {
+public final class SqlRules {
 
     /** An undo script is expected to remove columns and tables, so these rules do not apply to it. */
     private static final Set<Rule> SCHEMA_RULES = Set.of(
@@ -71,7 +71,7 @@ public final class SqlChecker {
     private final EpochCounters counters;
     private final Set<String> relevantNames;
     private final TableNamePrefilter prefilter;
-    private final IndirectWrites indirect;
+    private final IndirectWriteFinder indirect;
 
     /** Shared by the statements that do not change the schema, because a timeline copies it. */
     private final ProtectionTimeline unchanged;
@@ -85,33 +85,33 @@ public final class SqlChecker {
     /**
      * The statements of the claim tables. Present while {@link #acrossStatements} runs, or if a caller collects them.
      */
-    private final Optional<Protocols> protocols;
+    private final Optional<ProtocolCollector> protocols;
 
     /** Creates a checker that uses the current date to expire allowances. */
-    public SqlChecker(Declarations declarations) {
+    public SqlRules(Declarations declarations) {
         this(declarations, LocalDate.now(ZoneId.systemDefault()));
     }
 
     /** Creates a checker that uses {@code today} to expire allowances. */
-    public SqlChecker(Declarations declarations, LocalDate today) {
+    public SqlRules(Declarations declarations, LocalDate today) {
         this(
                 new DeclaredTables(declarations),
                 today,
                 Schema.unknown(),
                 EpochCounters.DEFAULT,
-                IndirectWrites.NONE,
+                IndirectWriteFinder.NONE,
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private SqlChecker(
+    private SqlRules(
             DeclaredTables tables,
             LocalDate today,
             Schema schema,
             EpochCounters counters,
-            IndirectWrites elsewhere,
+            IndirectWriteFinder elsewhere,
             Optional<ClaimTableEvidence> evidence,
-            Optional<Protocols> protocols) {
+            Optional<ProtocolCollector> protocols) {
         this.protocols = protocols;
         this.tables = tables;
         this.today = today;
@@ -119,14 +119,14 @@ public final class SqlChecker {
         this.evidence = evidence;
         this.counters = counters;
         this.unchanged = ProtectionTimeline.forSchema(tables, schema);
-        this.indirect = elsewhere.and(IndirectWrites.in(schema, tables, unchanged.resolver()));
+        this.indirect = elsewhere.and(IndirectWriteFinder.in(schema, tables, unchanged.resolver()));
         this.relevantNames = Stream.of(TableResolver.relevantNames(tables, schema), counters.names(), indirect.names())
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());
         this.prefilter = TableNamePrefilter.forNames(relevantNames);
     }
 
-    private SqlChecker(SqlChecker other, Optional<ClaimTableEvidence> evidence, Optional<Protocols> protocols) {
+    private SqlRules(SqlRules other, Optional<ClaimTableEvidence> evidence, Optional<ProtocolCollector> protocols) {
         this.protocols = protocols;
         this.tables = other.tables;
         this.today = other.today;
@@ -144,10 +144,10 @@ public final class SqlChecker {
      * changes an earlier result, as when a claim that inserts a constant epoch makes an accepted DELETE an epoch reset.
      * They also run again if the statements of a claim table do not fit together.
      */
-    public <T> T acrossStatements(Function<SqlChecker, T> checks) {
+    public <T> T acrossStatements(Function<SqlRules, T> checks) {
         if (protocols.isEmpty()) {
-            Protocols own = new Protocols(tables.declarations(), false);
-            SqlChecker adding = addingTo(own);
+            ProtocolCollector own = new ProtocolCollector(tables.declarations(), false);
+            SqlRules adding = addingTo(own);
             T result = adding.acrossStatements(checks);
             return own.settle() ? adding.acrossStatements(checks) : result;
         }
@@ -155,17 +155,17 @@ public final class SqlChecker {
             return checks.apply(this);
         }
         ClaimTableEvidence collected = new ClaimTableEvidence();
-        SqlChecker collecting = new SqlChecker(this, Optional.of(collected), protocols);
+        SqlRules collecting = new SqlRules(this, Optional.of(collected), protocols);
         T result = checks.apply(collecting);
         return collected.needsSecondPass() ? checks.apply(collecting) : result;
     }
 
     /** Returns a checker that adds its statements to protocols which the caller settles. */
-    public SqlChecker addingTo(Protocols shared) {
-        return new SqlChecker(this, evidence, Optional.of(shared));
+    public SqlRules addingTo(ProtocolCollector shared) {
+        return new SqlRules(this, evidence, Optional.of(shared));
     }
 
-    public Optional<Protocols> protocols() {
+    public Optional<ProtocolCollector> protocols() {
         return protocols;
     }
 
@@ -178,28 +178,28 @@ public final class SqlChecker {
     }
 
     /** Returns a checker of other declarations, such as entities, whose statements belong to the same protocols. */
-    public SqlChecker declaring(Declarations others) {
-        return new SqlChecker(new SqlChecker(others, today), Optional.empty(), protocols);
+    public SqlRules declaring(Declarations others) {
+        return new SqlRules(new SqlRules(others, today), Optional.empty(), protocols);
     }
 
     /** Returns a copy that resolves views, synonyms, partitions, renamed tables and column lists with this schema. */
-    public SqlChecker withSchema(Schema other) {
-        return new SqlChecker(tables, today, other, counters, IndirectWrites.NONE, evidence, protocols);
+    public SqlRules withSchema(Schema other) {
+        return new SqlRules(tables, today, other, counters, IndirectWriteFinder.NONE, evidence, protocols);
     }
 
     /** Returns a checker that also knows these counters. */
-    public SqlChecker withCounters(EpochCounters more) {
+    public SqlRules withCounters(EpochCounters more) {
         EpochCounters all = counters.and(more);
-        return all.equals(counters) ? this : new SqlChecker(tables, today, schema, all, indirect, evidence, protocols);
+        return all.equals(counters) ? this : new SqlRules(tables, today, schema, all, indirect, evidence, protocols);
     }
 
     /** Returns a copy that also knows foreign keys and triggers that are not in its schema. */
-    public SqlChecker knowing(IndirectWrites more) {
-        return new SqlChecker(tables, today, schema, counters, more, evidence, protocols);
+    public SqlRules knowing(IndirectWriteFinder more) {
+        return new SqlRules(tables, today, schema, counters, more, evidence, protocols);
     }
 
     /** Returns the tables that lead to a fenced one through foreign keys and triggers. */
-    public IndirectWrites indirect() {
+    public IndirectWriteFinder indirect() {
         return indirect;
     }
 
@@ -299,7 +299,7 @@ public final class SqlChecker {
             results.add(new CheckResult(
                     List.of(), writes.stream().map(write -> write.old(start)).toList()));
         });
-        SqlChecker afterwards = withSchema(checker.schema());
+        SqlRules afterwards = withSchema(checker.schema());
         for (int i = 0; i < migrations.size(); i++) {
             int migration = i;
             for (SqlSource undo : migrations.get(i).undoing()) {
@@ -319,7 +319,7 @@ public final class SqlChecker {
         ParsedScript script = ParsedScript.of(source, 0);
         ProtectionTimeline timeline = ProtectionTimeline.forUndoScript(tables, script, schema, protectedAtStart);
         CheckResult result = check(script, timeline, SqlOrigin.Script.SQL, EpochBindings.unknown(), true);
-        return Results.filter(result, finding -> !SCHEMA_RULES.contains(finding.rule()));
+        return ResultFilters.filter(result, finding -> !SCHEMA_RULES.contains(finding.rule()));
     }
 
     private CheckResult standalone(String path, ParsedSql original, SqlOrigin origin, boolean commentsApply) {

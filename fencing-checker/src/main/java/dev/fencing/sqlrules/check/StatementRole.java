@@ -1,30 +1,30 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.proof.claim.ClaimProof;
-import dev.fencing.proof.claim.ClaimSetting;
-import dev.fencing.proof.claim.ClaimVerdict;
-import dev.fencing.proof.claim.Move;
-import dev.fencing.proof.claim.RowKeys;
-import dev.fencing.proof.fence.ClaimCheck;
-import dev.fencing.proof.fence.JobRowCheck;
-import dev.fencing.proof.fence.JobRowQuery;
-import dev.fencing.proof.fence.JobRowWrite;
-import dev.fencing.proof.fence.PossibleCheck;
-import dev.fencing.rule.message.ClaimWrites;
-import dev.fencing.rule.parse.Commits;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.TableReads;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.Writes;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sql.proof.claim.ClaimProof;
+import dev.fencing.sql.proof.claim.ClaimSetting;
+import dev.fencing.sql.proof.claim.ClaimVerdict;
+import dev.fencing.sql.proof.claim.Move;
+import dev.fencing.sql.proof.claim.RowKeys;
+import dev.fencing.sql.proof.fence.ClaimCheck;
+import dev.fencing.sql.proof.fence.JobRowCheck;
+import dev.fencing.sql.proof.fence.JobRowQuery;
+import dev.fencing.sql.proof.fence.JobRowWrite;
+import dev.fencing.sql.proof.fence.PossibleCheck;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.Writes;
+import dev.fencing.sqlrules.message.ClaimWrites;
+import dev.fencing.sqlrules.parse.Commits;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.parse.TableReads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ public record StatementRole(
             false,
             Set.of());
 
-    /** A bind parameter, as {@link dev.fencing.rule.Bindings#boundTo} identifies it. */
+    /** A bind parameter, as {@link dev.fencing.finding.Bindings#boundTo} identifies it. */
     public record Bind(String name, int ordinal) {
         public static final Bind UNKNOWN = new Bind("", -1);
     }

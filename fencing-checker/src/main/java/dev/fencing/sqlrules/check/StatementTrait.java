@@ -1,17 +1,17 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.claim.HolderColumns;
-import dev.fencing.proof.fence.JobRowQuery;
-import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.claim.HolderColumns;
+import dev.fencing.sql.proof.fence.JobRowQuery;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,13 +1,13 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.context.ProtectionTimeline;
-import dev.fencing.rule.parse.ParsedScript.Step;
-import dev.fencing.schema.Definition;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.SchemaChange;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.schema.StoredDefinition;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sqlrules.context.ProtectionTimeline;
+import dev.fencing.sqlrules.parse.ParsedScript.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,25 +32,25 @@ final class StoredRoutines {
     /** A statement that defines routines, triggers or rules with writes. */
     private static final class Routine {
         final Step step;
-        final List<Definition> definitions;
+        final List<StoredDefinition> definitions;
 
         /** Whether a statement called this routine at a point where any declared table was protected. */
         boolean called;
 
-        Routine(Step step, List<Definition> definitions) {
+        Routine(Step step, List<StoredDefinition> definitions) {
             this.step = step;
             this.definitions = definitions;
         }
     }
 
     void define(Step step) {
-        List<Definition> definitions =
+        List<StoredDefinition> definitions =
                 step.defines().stream().map(SchemaChange.Define::definition).toList();
         definitions.forEach(each -> each.calls().map(TableName::name).ifPresent(triggerFunctions::add));
         if (!step.writes().isEmpty()) {
             Routine routine = new Routine(step, definitions);
             all.add(routine);
-            for (Definition definition : definitions) {
+            for (StoredDefinition definition : definitions) {
                 byName.computeIfAbsent(definition.name().name(), name -> new ArrayList<>())
                         .add(routine);
             }
@@ -90,11 +90,11 @@ final class StoredRoutines {
      * Whether a routine can run in the final schema. It must not have been dropped. If it is a trigger function, a
      * trigger that calls it must also still exist.
      */
-    private boolean canRun(Definition definition, Step step, Schema schema) {
+    private boolean canRun(StoredDefinition definition, Step step, Schema schema) {
         if (!schema.has(definition)) {
             return false;
         }
-        boolean orphaned = definition.kind() == Definition.Kind.ROUTINE
+        boolean orphaned = definition.kind() == StoredDefinition.Kind.ROUTINE
                 && step.writes().stream().allMatch(write -> write.writeScope().kind() == WriteScope.Kind.TRIGGER)
                 && triggerFunctions.contains(definition.name().name())
                 && !schema.isTriggered(definition.name());

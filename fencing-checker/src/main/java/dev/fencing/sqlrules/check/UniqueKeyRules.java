@@ -1,14 +1,14 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.message.SchemaMessages;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.result.PendingResult;
-import dev.fencing.schema.Column;
-import dev.fencing.schema.SchemaChange;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
+import dev.fencing.sql.schema.Column;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.message.SchemaMessages;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.result.PendingResult;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
 import dev.fencing.sql.SqlText;
 

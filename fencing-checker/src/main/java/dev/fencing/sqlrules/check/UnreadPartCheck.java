@@ -1,26 +1,26 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.allowance.AllowanceComment;
-import dev.fencing.rule.allowance.AllowanceMessages;
-import dev.fencing.rule.allowance.AllowanceTerms;
-import dev.fencing.rule.classify.Sentences;
-import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.WriteMentions;
-import dev.fencing.rule.message.AllowanceSyntax;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.sql.PrefixedPattern;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Verbs;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.allowance.AllowanceComment;
+import dev.fencing.sqlrules.allowance.AllowanceMessages;
+import dev.fencing.sqlrules.allowance.AllowanceTerms;
+import dev.fencing.sqlrules.classify.Sentences;
+import dev.fencing.sqlrules.context.DeclaredTable;
+import dev.fencing.sqlrules.context.DeclaredTables;
+import dev.fencing.sqlrules.context.WriteMentions;
+import dev.fencing.sqlrules.message.AllowanceSyntax;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -148,7 +148,7 @@ public final class UnreadPartCheck {
                 .filter(end -> end > 0)
                 .limit(quote > 0 && quote >= afterTable - 1 ? 1 : 3)
                 .map(end -> SqlText.of(sample.substring(0, end)))
-                .anyMatch(text -> Sentences.containsWrite(text, Dialects.detect(text)));
+                .anyMatch(text -> Sentences.containsWrite(text, DialectNames.detect(text)));
     }
 
     private void report(UnreadPart part, Rule rule, Optional<TableName> table, String consequence) {

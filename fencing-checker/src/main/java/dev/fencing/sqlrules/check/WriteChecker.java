@@ -1,35 +1,35 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.proof.ProofRules;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.classify.SqlStringClassifier;
-import dev.fencing.rule.context.ClaimTableEvidence;
-import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.EpochBindings;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.rule.context.SeenUpdate;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.context.TableResolver;
-import dev.fencing.rule.context.WrittenTable;
-import dev.fencing.rule.fix.FixAdvisor;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.parse.ParsedScript.Step;
-import dev.fencing.rule.result.PendingResult;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.Table;
+import dev.fencing.finding.Indirection;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sqlrules.classify.SqlStringClassifier;
+import dev.fencing.sqlrules.context.ClaimTableEvidence;
+import dev.fencing.sqlrules.context.DeclaredTable;
+import dev.fencing.sqlrules.context.DeclaredTables;
+import dev.fencing.sqlrules.context.EpochBindings;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
+import dev.fencing.sqlrules.context.ProtocolCollector;
+import dev.fencing.sqlrules.context.SeenUpdate;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.context.TableResolver;
+import dev.fencing.sqlrules.context.WrittenTable;
+import dev.fencing.sqlrules.fix.FixAdvisor;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.message.Messages;
+import dev.fencing.sqlrules.parse.ParsedScript.Step;
+import dev.fencing.sqlrules.result.PendingResult;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -55,7 +55,7 @@ final class WriteChecker {
     private final ClaimCheckRules claimCheckRules;
     private final ClaimRules claimRules;
     private final EpochBindings bindings;
-    private final Protocols protocols;
+    private final ProtocolCollector protocols;
 
     /**
      * The result for one write and table.
@@ -76,7 +76,7 @@ final class WriteChecker {
             EpochBindings bindings,
             ClaimTableEvidence evidence,
             EpochCounters counters,
-            Protocols protocols) {
+            ProtocolCollector protocols) {
         this.tables = tables;
         this.bindings = bindings;
         this.protocols = protocols;
@@ -142,7 +142,7 @@ final class WriteChecker {
                     .settingEpoch(setsEpoch(write, target));
             Result result = new Result(
                     write.writeScope().isTriggered() && !target.declared().hasEpochColumn()
-                            ? pending.through(new Indirection.Link(Set.of(IndirectWrites.link(table, write))))
+                            ? pending.through(new Indirection.Link(Set.of(IndirectWriteFinder.link(table, write))))
                             : pending,
                     outcome.isReset() ? Optional.of(target.declared()) : Optional.empty());
             if (outcome.isRejected()) {

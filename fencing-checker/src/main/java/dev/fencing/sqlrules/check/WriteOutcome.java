@@ -1,7 +1,7 @@
-package dev.fencing.rule.check;
+package dev.fencing.sqlrules.check;
 
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.finding.Rule;
+import dev.fencing.sqlrules.message.Diagnostic;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
-package dev.fencing.rule.classify;
+package dev.fencing.sqlrules.classify;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.Set;
 
 /**

@@ -1,11 +1,11 @@
-package dev.fencing.rule.classify;
+package dev.fencing.sqlrules.classify;
 
-import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Verbs;
-import dev.fencing.write.Write;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;

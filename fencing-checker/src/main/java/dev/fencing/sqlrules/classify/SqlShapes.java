@@ -1,4 +1,4 @@
-package dev.fencing.rule.classify;
+package dev.fencing.sqlrules.classify;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Verbs;

@@ -1,10 +1,10 @@
-package dev.fencing.rule.classify;
+package dev.fencing.sqlrules.classify;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.Verbs;
-import dev.fencing.write.Write;
+import dev.fencing.sql.writes.Write;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -1,10 +1,10 @@
-package dev.fencing.rule.classify;
+package dev.fencing.sqlrules.classify;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Write;
 
 /** Decides whether the text after a verb and a table name continues like SQL or like English. */
 final class StatementForms {

@@ -1,5 +1,5 @@
 /** Decides whether a string is a SQL statement, a fragment of SQL, or English. */
 @NullMarked
-package dev.fencing.rule.classify;
+package dev.fencing.sqlrules.classify;
 
 import org.jspecify.annotations.NullMarked;

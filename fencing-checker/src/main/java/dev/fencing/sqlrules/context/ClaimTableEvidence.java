@@ -1,8 +1,8 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.proof.claim.LeaseEvidence;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.proof.claim.LeaseEvidence;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,4 +1,4 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
 /** How an allowance comment is written in a file. */
 public enum CommentStyle {

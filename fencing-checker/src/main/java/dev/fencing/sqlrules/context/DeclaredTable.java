@@ -1,8 +1,8 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 
 /** A fenced table, whose rows are protected, or a claim table, which issues the epochs. */
 public sealed interface DeclaredTable {

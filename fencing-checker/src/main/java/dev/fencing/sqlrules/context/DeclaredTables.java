@@ -1,8 +1,8 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
 import java.util.Collections;
 import java.util.HashMap;

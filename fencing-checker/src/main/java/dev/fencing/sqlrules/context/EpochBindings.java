@@ -1,13 +1,13 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.proof.EpochUse;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.WriteContext;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

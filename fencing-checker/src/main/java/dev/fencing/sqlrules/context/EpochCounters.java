@@ -1,7 +1,7 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,13 +1,13 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.context.Reactions.Reaction;
-import dev.fencing.schema.ForeignKey;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.Table;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Write;
+import dev.fencing.finding.Indirection;
+import dev.fencing.sql.schema.ForeignKey;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.context.Reactions.Reaction;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -28,9 +28,9 @@ import java.util.stream.Stream;
  * table changes. That happens in the transaction of the first write, so whoever fences that write fences them too.
  * Immutable.
  */
-public final class IndirectWrites {
+public final class IndirectWriteFinder {
 
-    public static final IndirectWrites NONE = new IndirectWrites(Map.of(), Map.of(), Set.of());
+    public static final IndirectWriteFinder NONE = new IndirectWriteFinder(Map.of(), Map.of(), Set.of());
 
     /** The reactions that lead to a fenced table, by each name under which their table can be written. */
     private final Map<String, Set<Reaction>> reactions;
@@ -40,13 +40,14 @@ public final class IndirectWrites {
 
     private final Set<String> links;
 
-    private IndirectWrites(Map<String, Set<Reaction>> reactions, Map<String, Set<Reaction>> first, Set<String> links) {
+    private IndirectWriteFinder(
+            Map<String, Set<Reaction>> reactions, Map<String, Set<Reaction>> first, Set<String> links) {
         this.reactions = reactions;
         this.first = first;
         this.links = links;
     }
 
-    public static IndirectWrites in(Schema schema, DeclaredTables tables, TableResolver resolver) {
+    public static IndirectWriteFinder in(Schema schema, DeclaredTables tables, TableResolver resolver) {
         if (tables.all().stream().allMatch(DeclaredTable::hasEpochColumn)) {
             return NONE;
         }
@@ -78,7 +79,7 @@ public final class IndirectWrites {
                 leading.computeIfAbsent(name, key -> new LinkedHashSet<>()).add(next);
             }
         }
-        return new IndirectWrites(leading, leading, links);
+        return new IndirectWriteFinder(leading, leading, links);
     }
 
     /** Identifies a foreign key of a fenced table. */
@@ -115,11 +116,11 @@ public final class IndirectWrites {
     }
 
     /** Returns a copy that follows only triggers and rules. */
-    public IndirectWrites withoutForeignKeys() {
+    public IndirectWriteFinder withoutForeignKeys() {
         Map<String, Set<Reaction>> kept = new HashMap<>();
         reactions.forEach((table, all) -> kept.put(table, new LinkedHashSet<>(all)));
         kept.values().forEach(each -> each.removeIf(Reaction::isForeignKey));
-        return new IndirectWrites(kept, kept, links);
+        return new IndirectWriteFinder(kept, kept, links);
     }
 
     /** Whether no other table leads to a fenced one. */
@@ -137,23 +138,23 @@ public final class IndirectWrites {
         return links.containsAll(link.links());
     }
 
-    public IndirectWrites and(IndirectWrites other) {
+    public IndirectWriteFinder and(IndirectWriteFinder other) {
         return other.links.isEmpty()
                 ? this
-                : new IndirectWrites(
+                : new IndirectWriteFinder(
                         union(reactions, other.reactions),
                         union(first, other.first),
                         Stream.concat(links.stream(), other.links.stream()).collect(Collectors.toSet()));
     }
 
     /** Returns a copy for statements that call each table by other names, as JPQL does. */
-    public IndirectWrites calling(Function<String, Stream<String>> names) {
+    public IndirectWriteFinder calling(Function<String, Stream<String>> names) {
         Map<String, Set<Reaction>> renamed = new HashMap<>();
         new TreeMap<>(first)
                 .forEach((table, own) -> names.apply(table)
                         .forEach(name -> renamed.computeIfAbsent(name, key -> new LinkedHashSet<>())
                                 .addAll(own)));
-        return new IndirectWrites(reactions, renamed, links);
+        return new IndirectWriteFinder(reactions, renamed, links);
     }
 
     private static Stream<Reaction> caused(

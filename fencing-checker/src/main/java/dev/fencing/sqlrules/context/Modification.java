@@ -1,8 +1,8 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
 import dev.fencing.sql.TokenKind;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Write;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Write;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

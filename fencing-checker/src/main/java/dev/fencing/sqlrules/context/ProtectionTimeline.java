@@ -1,12 +1,12 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.rule.Migration;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.SchemaBuilder;
-import dev.fencing.schema.SchemaChange;
-import dev.fencing.schema.Table;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Migration;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.SchemaBuilder;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

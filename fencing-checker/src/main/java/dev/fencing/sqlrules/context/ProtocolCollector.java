@@ -1,12 +1,12 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.proof.claim.Move;
-import dev.fencing.proof.claim.Protocol;
-import dev.fencing.proof.claim.SeenEpochs;
-import dev.fencing.rule.Rule;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.proof.claim.Move;
+import dev.fencing.sql.proof.claim.Protocol;
+import dev.fencing.sql.proof.claim.SeenEpochs;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ import java.util.function.ToIntBiFunction;
  * Collects the statements of each claim table, so that they can be judged together. A first pass over a program adds
  * them, and assumes that they fit. Only if {@link #settle} finds that they do not, a second pass reports why.
  */
-public final class Protocols {
+public final class ProtocolCollector {
 
     private static final Set<Rule> OF_UNREAD_SQL =
             Set.of(Rule.UnverifiableSql, Rule.UnverifiableWrite, Rule.UnparsableSql, Rule.UnreadInput);
@@ -53,7 +53,7 @@ public final class Protocols {
     private Optional<Consumer<SeenUpdate>> watcher = Optional.empty();
 
     /** @param isOfOneModule whether mapper files and other modules are out of view, as they are under javac */
-    public Protocols(Declarations declarations, boolean isOfOneModule) {
+    public ProtocolCollector(Declarations declarations, boolean isOfOneModule) {
         this.declarations = declarations;
         this.isOfOneModule = isOfOneModule;
     }

@@ -1,10 +1,10 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.proof.claim.Move;
-import dev.fencing.proof.claim.Protocol;
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.finding.JobStep;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.proof.claim.Move;
+import dev.fencing.sql.proof.claim.Protocol;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class ProtocolSteps {
     private ProtocolSteps() {}
 
-    public static List<JobStep> of(Protocols protocols, ClaimTable table) {
+    public static List<JobStep> of(ProtocolCollector protocols, ClaimTable table) {
         return protocols.statementsOf(table.name()).entrySet().stream()
                 .sorted(Comparator.comparing(each -> each.getValue().get(0).role()))
                 .map(each -> step(protocols, table, each.getKey(), each.getValue()))
@@ -25,8 +25,8 @@ public final class ProtocolSteps {
     }
 
     /** Returns the statements that do not fit the others of their table, each with the rule that it breaks. */
-    public static Map<Protocols.Statement, Rule> faults(Protocols protocols, ClaimTable table) {
-        Map<Protocols.Statement, Rule> found = new LinkedHashMap<>();
+    public static Map<ProtocolCollector.Statement, Rule> faults(ProtocolCollector protocols, ClaimTable table) {
+        Map<ProtocolCollector.Statement, Rule> found = new LinkedHashMap<>();
         protocols
                 .statementsOf(table.name())
                 .forEach((at, moves) -> moves.forEach(move -> protocols
@@ -40,7 +40,8 @@ public final class ProtocolSteps {
         return found;
     }
 
-    private static JobStep step(Protocols protocols, ClaimTable table, Protocols.Statement at, List<Move> moves) {
+    private static JobStep step(
+            ProtocolCollector protocols, ClaimTable table, ProtocolCollector.Statement at, List<Move> moves) {
         Move first = moves.get(0);
         Optional<Protocol> protocol = protocols.of(table.name());
         List<String> held = table.hasStatus()

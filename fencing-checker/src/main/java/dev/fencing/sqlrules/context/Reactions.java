@@ -1,18 +1,18 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.fence.ClaimCheck;
-import dev.fencing.schema.Column;
-import dev.fencing.schema.Definition;
-import dev.fencing.schema.ForeignKey;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.SchemaChange;
-import dev.fencing.schema.Table;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.fence.ClaimCheck;
+import dev.fencing.sql.schema.Column;
+import dev.fencing.sql.schema.ForeignKey;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.schema.StoredDefinition;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
      *
      * @param causes the changes to the table {@code on} that it reacts to
      * @param fenced the tables without an epoch column that it writes
-     * @param source identifies the foreign key or the routine; see {@link IndirectWrites#link}
+     * @param source identifies the foreign key or the routine; see {@link IndirectWriteFinder#link}
      * @param name how a message calls it
      */
     record Reaction(
@@ -46,10 +46,10 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
         for (Table table : schema.tables()) {
             table.foreignKeys().stream().filter(ForeignKey::writesChildren).forEach(key -> add(key, table, all));
         }
-        Map<String, List<Definition>> routines = schema.definitions().stream()
-                .filter(each -> each.kind() == Definition.Kind.ROUTINE)
+        Map<String, List<StoredDefinition>> routines = schema.definitions().stream()
+                .filter(each -> each.kind() == StoredDefinition.Kind.ROUTINE)
                 .collect(Collectors.groupingBy(each -> each.name().name()));
-        for (Definition trigger : schema.definitions()) {
+        for (StoredDefinition trigger : schema.definitions()) {
             trigger.on()
                     .ifPresent(on -> Stream.concat(
                                     Stream.of(trigger),
@@ -95,7 +95,7 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
     }
 
     /** A write that checks the claim is fenced whoever sets it off, and a TRUNCATE is fenced by nobody. */
-    private Optional<Reaction> of(Definition trigger, TableName on, Write write) {
+    private Optional<Reaction> of(StoredDefinition trigger, TableName on, Write write) {
         if (!(write instanceof Write.ToTable toTable)
                 || !(toTable.target().name() instanceof Target.Name.Known target)
                 || write.at().is(0, "TRUNCATE")
@@ -113,14 +113,14 @@ record Reactions(DeclaredTables tables, TableResolver resolver, Schema schema) {
                 Modification.of(toTable),
                 withoutEpoch(resolver.written(target.table(), schema).stream().map(WrittenTable::declared)),
                 source(write),
-                (trigger.kind() == Definition.Kind.RULE ? "the rule " : "the trigger ") + trigger.name(),
+                (trigger.kind() == StoredDefinition.Kind.RULE ? "the rule " : "the trigger ") + trigger.name(),
                 false));
     }
 
     /** Reads the events before the body, as in {@code AFTER INSERT OR UPDATE OF state ON t}. */
     private static List<Modification> events(SchemaChange.Define trigger) {
         Tokens tokens = trigger.at();
-        boolean isRule = trigger.definition().kind() == Definition.Kind.RULE;
+        boolean isRule = trigger.definition().kind() == StoredDefinition.Kind.RULE;
         List<Modification> events = new ArrayList<>();
         for (int i = 0; i < tokens.size() && !endsHead(tokens, i, isRule); i++) {
             if (tokens.is(i, "UPDATE")) {

@@ -1,16 +1,16 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.finding.JavaPlace;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
-import dev.fencing.write.Writes;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sql.writes.Writes;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,11 +1,11 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.proof.ProofRules;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
 
 /**
  * Where a statement comes from, such as a script, a migration or Java code. The origin decides which values may count

@@ -1,11 +1,11 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.schema.Reached;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.SchemaBuilder;
-import dev.fencing.schema.Table;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.AffectedTable;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.SchemaBuilder;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -126,7 +126,7 @@ public final class TableResolver {
         return names;
     }
 
-    private List<DeclaredTable> declared(Reached reached, Schema schema) {
+    private List<DeclaredTable> declared(AffectedTable reached, Schema schema) {
         return reached.table()
                 .map(table -> declaredNowOrLater(table, schema))
                 .orElseGet(() -> tables.named(reached.name()));

@@ -1,9 +1,9 @@
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
-import dev.fencing.rule.parse.TableNamePrefilter;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Verbs;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.parse.TableNamePrefilter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;

@@ -3,6 +3,6 @@
  * comes from.
  */
 @NullMarked
-package dev.fencing.rule.context;
+package dev.fencing.sqlrules.context;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,10 @@
-package dev.fencing.rule.earlier;
+package dev.fencing.sqlrules.earlier;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.fencing.rule.parse.Extent;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sqlrules.parse.Extent;
 import java.nio.charset.Charset;
 import java.util.Optional;
 import java.util.regex.Pattern;

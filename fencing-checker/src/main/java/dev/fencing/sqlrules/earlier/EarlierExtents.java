@@ -1,16 +1,16 @@
-package dev.fencing.rule.earlier;
+package dev.fencing.sqlrules.earlier;
 
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.schema.SchemaChanges;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.RowChunks;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.write.ParsedStatement;
-import dev.fencing.write.parse.WriteFinder;
+import dev.fencing.sql.schema.SchemaChanges;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.script.RowChunks;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.writes.ParsedStatement;
+import dev.fencing.sql.writes.parse.WriteFinder;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -33,12 +33,12 @@ final class EarlierExtents {
         forEachIn(sql.fingerprintDialect(), sql, wanted, action);
         if (sql.dialect().basis() == Reading.Basis.DRIVER && sql.isAmbiguous()) {
             // Release 0.13.0 did not know every driver.
-            forEachIn(sql.dialect().on(Dialects.named("auto")), sql, wanted, action);
+            forEachIn(sql.dialect().on(DialectNames.named("auto")), sql, wanted, action);
         }
     }
 
     private static void forEachIn(Dialect dialect, ParsedSql sql, Predicate<Tokens> wanted, Consumer<Tokens> action) {
-        for (Statement statement : Statements.split(sql.substitutedText(), dialect)) {
+        for (ScriptStatement statement : ScriptStatements.split(sql.substitutedText(), dialect)) {
             if (sql.isShort() || wanted.test(statement.tokens())) {
                 RowChunks.forEach(statement, dialect, chunk -> {
                     ParsedStatement parsed = WriteFinder.parse(chunk, dialect);

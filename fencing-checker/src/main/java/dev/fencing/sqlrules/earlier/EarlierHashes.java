@@ -1,11 +1,11 @@
-package dev.fencing.rule.earlier;
+package dev.fencing.sqlrules.earlier;
 
-import dev.fencing.rule.parse.Digests;
-import dev.fencing.rule.parse.Extent;
-import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Reading;
-import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sqlrules.parse.Digests;
+import dev.fencing.sqlrules.parse.Extent;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

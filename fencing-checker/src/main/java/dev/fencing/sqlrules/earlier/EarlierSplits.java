@@ -1,12 +1,12 @@
-package dev.fencing.rule.earlier;
+package dev.fencing.sqlrules.earlier;
 
-import dev.fencing.rule.parse.Digests;
-import dev.fencing.rule.parse.Extent;
-import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sqlrules.parse.Digests;
+import dev.fencing.sqlrules.parse.Extent;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,6 +3,6 @@
  * with a finding. Stored baselines contain these hashes, so the results must not change.
  */
 @NullMarked
-package dev.fencing.rule.earlier;
+package dev.fencing.sqlrules.earlier;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,21 +1,21 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.proof.fence.Verdict;
-import dev.fencing.rule.Edit;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.message.ClaimWrites;
-import dev.fencing.rule.message.MisplacedOr;
+import dev.fencing.finding.Edit;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.FencedTable.Comparison;
-import dev.fencing.table.Wording;
-import dev.fencing.write.TableReference;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.proof.fence.Verdict;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.FencedTable.Comparison;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.TableReference;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.message.ClaimWrites;
+import dev.fencing.sqlrules.message.MisplacedOr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.OptionalInt;
  *
  * @param qualified whether columns must be qualified with the table's alias, as in JPQL
  */
-record Fixes(EpochClauses clauses, Dialect dialect, boolean qualified) {
+record CandidateFixes(EpochClauses clauses, Dialect dialect, boolean qualified) {
 
     /** Returns the candidates for a write to a fenced table. */
     static List<List<Edit>> of(
@@ -39,7 +39,7 @@ record Fixes(EpochClauses clauses, Dialect dialect, boolean qualified) {
 
         Optional<Tokens> wrongEpoch =
                 verdict instanceof Verdict.NotFromClaim other ? Optional.of(other.value()) : Optional.empty();
-        Fixes fixes = new Fixes(
+        CandidateFixes fixes = new CandidateFixes(
                 new EpochClauses(layout, table.epochColumn(), operator(table), wrongEpoch),
                 dialect,
                 origin.qualifiesColumns());
@@ -72,7 +72,7 @@ record Fixes(EpochClauses clauses, Dialect dialect, boolean qualified) {
         }
         StatementLayout layout = StatementLayout.of(write.at());
         EpochClauses clauses = new EpochClauses(layout, table.epochColumn(), "=", Optional.empty());
-        Fixes fixes = new Fixes(clauses, dialect, origin.qualifiesColumns());
+        CandidateFixes fixes = new CandidateFixes(clauses, dialect, origin.qualifiesColumns());
         List<String> spellings = EpochSpelling.in(write, layout, table.epochColumn(), origin, Wording.PLAIN);
         if (isClaim && table.hasTicket()) {
             // The code has to make the ticket and keep it, which no edit of the statement achieves.

@@ -1,10 +1,10 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.rule.Edit;
+import dev.fencing.finding.Edit;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Write;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ record ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement, Optio
      *     {@code ?}
      */
     List<List<Edit>> candidates(Write.ToTable write, String parameter) {
-        String qualifiedEpoch = clauses.column(Fixes.nameOf(write.target()));
+        String qualifiedEpoch = clauses.column(CandidateFixes.nameOf(write.target()));
         if (write instanceof Write.Update update) {
             String column = update.others().isEmpty() ? clauses.epochColumn() : qualifiedEpoch;
             return withReturnedEpoch(increments(update.assignments(), column), column, parameter);
@@ -64,7 +64,7 @@ record ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement, Optio
             if (row.size() != insert.columns().orElse(List.of()).size()) {
                 return List.of();
             }
-            edits.add(Edits.replace(row.get(epoch), "0"));
+            edits.add(FixEdits.replace(row.get(epoch), "0"));
         }
         return List.of(edits);
     }
@@ -112,7 +112,7 @@ record ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement, Optio
             return List.of();
         }
         List<Edit> edits = new ArrayList<>();
-        edits.add(Edits.insert(tokens.get(end - 1).end(), ", " + column));
+        edits.add(FixEdits.insert(tokens.get(end - 1).end(), ", " + column));
         if (tokens.is(end, "INTO")) {
             int last = end + 1;
             while (tokens.is(last + 1, ",")) {
@@ -123,7 +123,7 @@ record ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement, Optio
                 // have to declare a variable for the epoch, so leave the clause unchanged.
                 return List.of();
             }
-            edits.add(Edits.insert(tokens.get(last).end(), ", " + parameter));
+            edits.add(FixEdits.insert(tokens.get(last).end(), ", " + parameter));
         }
         return edits;
     }

@@ -1,9 +1,9 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.rule.Edit;
+import dev.fencing.finding.Edit;
 import dev.fencing.sql.Tokens;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +60,7 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
             return restrict(where.get(), predicate, epoch);
         }
         return whereOffset.isPresent()
-                ? List.of(List.of(Edits.insert(whereOffset.getAsInt(), " WHERE " + predicate)))
+                ? List.of(List.of(FixEdits.insert(whereOffset.getAsInt(), " WHERE " + predicate)))
                 : List.of();
     }
 
@@ -71,7 +71,9 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
     List<List<Edit>> restrict(Tokens condition, String predicate, String epoch) {
         List<List<Edit>> candidates = new ArrayList<>();
         comparison(condition).ifPresent(edit -> candidates.add(List.of(edit)));
-        wrongEpoch.filter(c -> isWithin(c, condition)).ifPresent(c -> candidates.add(List.of(Edits.replace(c, epoch))));
+        wrongEpoch
+                .filter(c -> isWithin(c, condition))
+                .ifPresent(c -> candidates.add(List.of(FixEdits.replace(c, epoch))));
 
         candidates.add(and(condition, predicate));
         return candidates;
@@ -98,11 +100,11 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         boolean isFirst = epochs.get(0) < ors.get(0);
         int or = ors.get(isFirst ? 0 : ors.size() - 1);
         List<Edit> edits = new ArrayList<>(List.of(
-                comparison.get(), Edits.replace(layout.tokens().part(or, or + 1), "AND")));
+                comparison.get(), FixEdits.replace(layout.tokens().part(or, or + 1), "AND")));
         if (ors.size() > 1) {
             Tokens rows =
                     isFirst ? layout.tokens().part(or + 1, to) : layout.tokens().part(from, or);
-            edits.addAll(List.of(Edits.insert(rows.start(), "("), Edits.insert(rows.end(), ")")));
+            edits.addAll(List.of(FixEdits.insert(rows.start(), "("), FixEdits.insert(rows.end(), ")")));
         }
         boolean isWholeBranch =
                 isFirst ? !layout.has(from, or, "AND") : epochs.get(0) > or && !layout.has(or, to, "AND");
@@ -121,11 +123,11 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
                 continue;
             }
             if (EpochSpelling.isComparison(layout, i + 1) && layout.isParameter(i + 2)) {
-                return Optional.of(Edits.replace(layout.tokens().part(i + 1, i + 2), operator));
+                return Optional.of(FixEdits.replace(layout.tokens().part(i + 1, i + 2), operator));
             }
             int name = layout.tokens().is(i - 1, ".") ? i - 2 : i;
             if (EpochSpelling.isComparison(layout, name - 1) && layout.isParameter(name - 2)) {
-                return Optional.of(Edits.replace(layout.tokens().part(name - 1, name), operator.replace('<', '>')));
+                return Optional.of(FixEdits.replace(layout.tokens().part(name - 1, name), operator.replace('<', '>')));
             }
         }
         return Optional.empty();
@@ -136,9 +138,9 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         int from = layout.indexAt(condition.start());
         int to = from + condition.size();
         if (!layout.has(from, to, "OR", "||", "XOR")) {
-            return List.of(Edits.insert(condition.end(), " AND " + predicate));
+            return List.of(FixEdits.insert(condition.end(), " AND " + predicate));
         }
-        return List.of(Edits.insert(condition.start(), "("), Edits.insert(condition.end(), ") AND " + predicate));
+        return List.of(FixEdits.insert(condition.start(), "("), FixEdits.insert(condition.end(), ") AND " + predicate));
     }
 
     /**
@@ -160,14 +162,14 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
             if (assignment.column().equals(epochColumn)) {
                 assigned = true;
                 if (!assignment.value().asWritten().equals(value)) {
-                    edits.add(Edits.replace(assignment.value(), value));
+                    edits.add(FixEdits.replace(assignment.value(), value));
                 }
             }
         }
         if (!assigned && !assignments.isEmpty()) {
             Assignment last = assignments.get(assignments.size() - 1);
             String column = last.qualifier().map(this::column).orElse(written);
-            edits.add(Edits.insert(layout.endOfAssignment(last.value().end()), ", " + column + " = " + value));
+            edits.add(FixEdits.insert(layout.endOfAssignment(last.value().end()), ", " + column + " = " + value));
         }
         return assignments.isEmpty() ? List.of() : List.of(edits);
     }

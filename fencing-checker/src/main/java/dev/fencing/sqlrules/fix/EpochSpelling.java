@@ -1,9 +1,9 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sqlrules.context.SqlOrigin;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,29 +1,29 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.proof.fence.Verdict;
-import dev.fencing.rule.Edit;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.context.WrittenTable;
-import dev.fencing.rule.message.Advice;
-import dev.fencing.rule.message.ClaimWrites;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.message.MisplacedOr;
-import dev.fencing.rule.parse.ParsedScript.Step;
+import dev.fencing.finding.Edit;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.proof.fence.Verdict;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.context.WrittenTable;
+import dev.fencing.sqlrules.message.Advice;
+import dev.fencing.sqlrules.message.ClaimWrites;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.message.Messages;
+import dev.fencing.sqlrules.message.MisplacedOr;
+import dev.fencing.sqlrules.parse.ParsedScript.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -49,17 +49,18 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
         FencedTable renamed = target.rename(table);
         // The fenced form of an upsert does not help if a view hides the epoch, or if the epoch is a wrong one.
         boolean formHelps = target.epochColumn().isPresent() && !(verdict instanceof Verdict.NotFromClaim);
-        Optional<Advice> form = formHelps ? Additions.toUpsert(write, renamed, wording) : Optional.empty();
+        Optional<Advice> form = formHelps ? MapperAdditions.toUpsert(write, renamed, wording) : Optional.empty();
         Optional<Diagnostic> ofUpsert = form.map(
                 advice -> diagnostic.withAdvice(advice.withEpoch(placeholder()).keyedAs(diagnostic.advice())));
         if (!origin.canReplaceStatement()) {
             return ofUpsert.orElseGet(() -> withAdditions(
-                    diagnostic, renamed.epochColumn(), Additions.to(write, renamed, verdict, origin, wording)));
+                    diagnostic, renamed.epochColumn(), MapperAdditions.to(write, renamed, verdict, origin, wording)));
         }
         return withoutClaim(table.name(), true)
                 .map(diagnostic::withAdvice)
-                .or(() -> withVerifiedFix(diagnostic, Fixes.of(write, renamed, verdict, origin, dialect()), isFenced))
-                .or(() -> withoutOr(diagnostic, renamed.epochColumn(), Fixes.operator(table))
+                .or(() -> withVerifiedFix(
+                        diagnostic, CandidateFixes.of(write, renamed, verdict, origin, dialect()), isFenced))
+                .or(() -> withoutOr(diagnostic, renamed.epochColumn(), CandidateFixes.operator(table))
                         .filter(any -> diagnostic.rule() == Rule.MissingEpochPredicate))
                 .orElseGet(() -> withEpochParameter(ofUpsert.orElse(diagnostic)));
     }
@@ -91,11 +92,11 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
             return withAdditions(
                     diagnostic,
                     table.epochColumn(),
-                    Additions.to(write, table, isClaim, origin, wording, counters, also));
+                    MapperAdditions.to(write, table, isClaim, origin, wording, counters, also));
         }
         Supplier<Optional<Diagnostic>> corrected = () -> withVerifiedFix(
                 diagnostic,
-                Fixes.of(write, step.statement().tokens(), table, isClaim, origin, dialect(), counters, also),
+                CandidateFixes.of(write, step.statement().tokens(), table, isClaim, origin, dialect(), counters, also),
                 isSound);
         // A claim produces the epoch and needs no epoch parameter, so it can be corrected even in a script without
         // parameters.
@@ -131,7 +132,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
 
     /** Qualifies the column with which an expression begins. */
     public String ofTarget(String expression) {
-        return Fixes.nameOf(write.target()) + "." + expression;
+        return CandidateFixes.nameOf(write.target()) + "." + expression;
     }
 
     /** Returns a new parameter for the epoch. JDBC's {@code ?} cannot stand beside named parameters. */

@@ -1,14 +1,14 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.rule.Edit;
+import dev.fencing.finding.Edit;
 import dev.fencing.sql.Tokens;
 import java.util.Comparator;
 import java.util.List;
 
 /** Creates and orders the edits of a suggested fix. */
-final class Edits {
+final class FixEdits {
 
-    private Edits() {}
+    private FixEdits() {}
 
     static Edit insert(int offset, String text) {
         return new Edit(offset, offset, text);

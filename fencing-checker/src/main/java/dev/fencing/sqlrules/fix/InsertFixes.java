@@ -1,10 +1,10 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.rule.Edit;
+import dev.fencing.finding.Edit;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +38,7 @@ record InsertFixes(EpochClauses clauses, Write.Insert insert) {
                 && Query.of(source.query())
                         .first()
                         .from()
-                        .named(Fixes.nameOf(insert.target()).toLowerCase(Locale.ROOT))
+                        .named(CandidateFixes.nameOf(insert.target()).toLowerCase(Locale.ROOT))
                         .isPresent();
     }
 
@@ -57,9 +57,9 @@ record InsertFixes(EpochClauses clauses, Write.Insert insert) {
                 return Optional.empty();
             }
             if (position < 0) {
-                edits.add(Edits.insert(row.get(row.size() - 1).end(), ", " + stored(epoch)));
+                edits.add(FixEdits.insert(row.get(row.size() - 1).end(), ", " + stored(epoch)));
             } else {
-                edits.add(Edits.replace(row.get(position), epoch));
+                edits.add(FixEdits.replace(row.get(position), epoch));
             }
         }
         if (position < 0 && !isSetForm()) {
@@ -71,7 +71,7 @@ record InsertFixes(EpochClauses clauses, Write.Insert insert) {
             if (close < 0) {
                 return Optional.empty();
             }
-            edits.add(Edits.insert(layout.endBefore(close), ", " + clauses.epochColumn()));
+            edits.add(FixEdits.insert(layout.endBefore(close), ", " + clauses.epochColumn()));
         }
         return edits.isEmpty() ? Optional.empty() : Optional.of(edits);
     }
@@ -103,7 +103,10 @@ record InsertFixes(EpochClauses clauses, Write.Insert insert) {
         List<List<Edit>> conditions = conditionIsFenced
                 ? EpochClauses.NO_CHANGE
                 : clauses.withEpochPredicate(
-                        updates.condition(), whereOffset, clauses.column(Fixes.nameOf(insert.target())), incoming);
+                        updates.condition(),
+                        whereOffset,
+                        clauses.column(CandidateFixes.nameOf(insert.target())),
+                        incoming);
         List<List<Edit>> stored = new ArrayList<>(EpochClauses.NO_CHANGE);
         stored.addAll(clauses.stores(updates.assignments(), incoming));
         return EpochClauses.combine(stored, conditions);
@@ -121,7 +124,7 @@ record InsertFixes(EpochClauses clauses, Write.Insert insert) {
                 .map(row -> layout.spelled(row.name()).orElse(row.name()) + "."
                         + row.nameOf(column, insert.columns().orElse(List.of())))
                 .orElse("VALUES(" + column + ")");
-        String table = Fixes.nameOf(insert.target());
+        String table = CandidateFixes.nameOf(insert.target());
         // The row's alias, or a table of the query, may have columns of the same names.
         boolean qualifies = assigns.incoming().isPresent() || insert.source() instanceof Write.Source.Query;
         String storedEpoch = qualifies ? clauses.column(table) : column;
@@ -135,18 +138,19 @@ record InsertFixes(EpochClauses clauses, Write.Insert insert) {
             String old = (qualifies ? layout.spelled(table).orElse(table) + "." : "")
                     + layout.spelled(assignment.column()).orElse(assignment.column());
             if (assigned) {
-                edits.add(Edits.replace(assignment.value(), "GREATEST(" + storedEpoch + ", " + incoming + ")"));
+                edits.add(FixEdits.replace(assignment.value(), "GREATEST(" + storedEpoch + ", " + incoming + ")"));
             } else if (!assignment.value().is(0, "IF") && !assignment.value().is(0, "CASE")) {
-                edits.add(Edits.insert(
+                edits.add(FixEdits.insert(
                         assignment.value().start(),
                         "IF(" + storedEpoch + " " + clauses.operator() + " " + incoming + ", "));
-                edits.add(Edits.insert(assignment.value().end(), ", " + old + ")"));
+                edits.add(FixEdits.insert(assignment.value().end(), ", " + old + ")"));
             }
         }
         if (!assigned && !assigns.assignments().isEmpty()) {
             Tokens last =
                     assigns.assignments().get(assigns.assignments().size() - 1).value();
-            edits.add(Edits.insert(last.end(), ", " + column + " = GREATEST(" + storedEpoch + ", " + incoming + ")"));
+            edits.add(
+                    FixEdits.insert(last.end(), ", " + column + " = GREATEST(" + storedEpoch + ", " + incoming + ")"));
         }
         return List.of(edits);
     }

@@ -1,16 +1,16 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.proof.fence.Verdict;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.message.Advice;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.fence.Verdict;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.context.SqlOrigin;
+import dev.fencing.sqlrules.message.Advice;
+import dev.fencing.sqlrules.message.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +19,9 @@ import java.util.Optional;
  * Describes in words which clauses to add to a dynamic mapper statement. No corrected statement can be shown for it:
  * the statement produces several SQL strings, and none of them need contain all of its optional parts.
  */
-final class Additions {
+final class MapperAdditions {
 
-    private Additions() {}
+    private MapperAdditions() {}
 
     /**
      * Describes what to add to a write to a fenced table, such as "to its SET list: writer_epoch = ?".
@@ -69,9 +69,9 @@ final class Additions {
             return Optional.empty();
         }
         String column = wording.column(table.epochColumn());
-        String name = Fixes.nameOf(write.target());
+        String name = CandidateFixes.nameOf(write.target());
         String target = StatementLayout.of(write.at()).spelled(name).orElse(name) + ".";
-        String isOlder = target + column + wording.escaped(" " + Fixes.operator(table) + " ");
+        String isOlder = target + column + wording.escaped(" " + CandidateFixes.operator(table) + " ");
         String addAlias = InsertFixes.hasAmbiguousTarget(insert) ? "Give " + name + " an alias in the query. " : "";
         Advice rows = Advice.of(addAlias + "Insert ").appendEpoch().append(" as " + column + " in each row. ");
         if (upsert instanceof Write.OnExisting.Updates) {

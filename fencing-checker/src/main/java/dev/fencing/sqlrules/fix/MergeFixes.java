@@ -1,10 +1,10 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.rule.Edit;
+import dev.fencing.finding.Edit;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.Verbs;
-import dev.fencing.write.Write;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,8 @@ record MergeFixes(EpochClauses clauses, Write.Merge merge, Dialect dialect) {
     }
 
     private Optional<List<Edit>> branch(Write.Branch branch, int then, String epoch) {
-        String predicate = clauses.column(Fixes.nameOf(merge.target())) + " " + clauses.operator() + " " + epoch;
+        String predicate =
+                clauses.column(CandidateFixes.nameOf(merge.target())) + " " + clauses.operator() + " " + epoch;
         if (branch instanceof Write.Branch.Updates updates) {
             return updated(updates, then, predicate, epoch);
         }
@@ -62,7 +63,7 @@ record MergeFixes(EpochClauses clauses, Write.Merge merge, Dialect dialect) {
                     .get(updates.assignments().size() - 1)
                     .value()
                     .end();
-            edits.add(Edits.insert(end, " WHERE " + predicate));
+            edits.add(FixEdits.insert(end, " WHERE " + predicate));
             return Optional.of(edits);
         }
         Optional<List<Edit>> condition = condition(parts, then, predicate, epoch);
@@ -74,7 +75,7 @@ record MergeFixes(EpochClauses clauses, Write.Merge merge, Dialect dialect) {
         if (parts.isEmpty()) {
             return dialect.mergeConditionsStandBehind()
                     ? Optional.empty()
-                    : Optional.of(List.of(Edits.insert(clauses.layout().endBefore(then), " AND " + predicate)));
+                    : Optional.of(List.of(FixEdits.insert(clauses.layout().endBefore(then), " AND " + predicate)));
         }
         return parts.size() == 1
                 ? Optional.of(clauses.restrict(parts.get(0), predicate, epoch).get(0))
@@ -91,11 +92,11 @@ record MergeFixes(EpochClauses clauses, Write.Merge merge, Dialect dialect) {
         }
         int position = inserts.columns().get().indexOf(clauses.epochColumn());
         if (position >= 0) {
-            return Optional.of(List.of(Edits.replace(inserts.values().get(position), epoch)));
+            return Optional.of(List.of(FixEdits.replace(inserts.values().get(position), epoch)));
         }
         Tokens last = inserts.values().get(inserts.values().size() - 1);
         return Optional.of(List.of(
-                Edits.insert(layout.endBefore(close), ", " + clauses.epochColumn()),
-                Edits.insert(last.end(), ", " + epoch)));
+                FixEdits.insert(layout.endBefore(close), ", " + clauses.epochColumn()),
+                FixEdits.insert(last.end(), ", " + epoch)));
     }
 }

@@ -1,11 +1,11 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.FencedTable.Comparison;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.FencedTable.Comparison;
 
 /** Tells the fixes how a table treats a second write of one row by the same claim. */
-public final class Repeats {
-    private Repeats() {}
+public final class RepeatedWrites {
+    private RepeatedWrites() {}
 
     public static boolean areRefusedBy(FencedTable table) {
         return table.hasEpochColumn()

@@ -1,10 +1,10 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.rule.parse.SortedLists;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sqlrules.parse.SortedLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

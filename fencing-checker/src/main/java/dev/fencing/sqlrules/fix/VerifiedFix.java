@@ -1,15 +1,15 @@
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
-import dev.fencing.rule.Edit;
+import dev.fencing.finding.Edit;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Write;
-import dev.fencing.write.parse.WriteFinder;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.parse.WriteFinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
                 && statement.end() - statement.start() <= MAX_LENGTH;
         Tokens whole = showEnclosing ? statement : write.at();
         for (List<Edit> candidate : candidates.subList(0, Math.min(MAX_CANDIDATES, candidates.size()))) {
-            Tokens corrected = Lexer.tokens(applyEdits(whole, Edits.sorted(candidate)), dialect);
+            Tokens corrected = Lexer.tokens(applyEdits(whole, FixEdits.sorted(candidate)), dialect);
             if (areCorrect(WriteFinder.writesIn(corrected, write.writeScope(), dialect), write, isCorrect)) {
                 Tokens shown = Lexer.tokens(corrected.text().withPlaceholders(), dialect);
                 return Optional.of(new VerifiedFix(
@@ -149,7 +149,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
 
     private static List<Edit> toSourceEdits(SqlText text, List<Edit> edits) {
         List<Edit> sourceEdits = new ArrayList<>();
-        for (Edit edit : Edits.sorted(edits)) {
+        for (Edit edit : FixEdits.sorted(edits)) {
             // The SQL may be inside a string literal, such as a Java string, where quotes and backslashes would need
             // escaping. Offer no source edits if they contain such characters.
             boolean needsNoEscapes = edit.text().chars().noneMatch(c -> c == '\'' || c == '"' || c == '\\' || c == '`');

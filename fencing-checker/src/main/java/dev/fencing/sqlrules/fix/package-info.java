@@ -1,5 +1,5 @@
 /** Suggested fixes. A corrected statement is checked again before it is shown. */
 @NullMarked
-package dev.fencing.rule.fix;
+package dev.fencing.sqlrules.fix;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
-import dev.fencing.rule.context.CommentStyle;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.CommentStyle;
 
 /** Shows users how to write an allowance comment. */
 public final class AllowanceSyntax {

@@ -1,12 +1,12 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.TableOptions;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Write;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Write;
 import java.util.Optional;
 
 /**

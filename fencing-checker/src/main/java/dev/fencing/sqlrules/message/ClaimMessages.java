@@ -1,16 +1,16 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
-import dev.fencing.proof.Reason;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.JavaPlace.InterfaceMethod;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.JavaPlace.InterfaceMethod;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,13 +1,13 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;

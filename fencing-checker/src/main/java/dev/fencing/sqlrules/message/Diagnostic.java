@@ -1,18 +1,18 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
-import dev.fencing.rule.BaselineIdentity;
-import dev.fencing.rule.Edit;
-import dev.fencing.rule.Evidence;
-import dev.fencing.rule.Fault;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Interleaving;
-import dev.fencing.rule.Repair;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.BaselineIdentity;
+import dev.fencing.finding.Edit;
+import dev.fencing.finding.Evidence;
+import dev.fencing.finding.Fault;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Interleaving;
+import dev.fencing.finding.Repair;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
 import java.util.List;
 

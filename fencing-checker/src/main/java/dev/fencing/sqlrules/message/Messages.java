@@ -1,20 +1,20 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
-import dev.fencing.proof.Reason;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.JavaPlace.InterfaceMethod;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Write;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.JavaPlace.InterfaceMethod;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.context.DeclaredTable;
+import dev.fencing.sqlrules.context.SqlOrigin;
 import java.util.List;
 import java.util.Optional;
 

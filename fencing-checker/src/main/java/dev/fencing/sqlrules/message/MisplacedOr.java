@@ -1,12 +1,12 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,20 +1,20 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
-import dev.fencing.proof.claim.Move;
-import dev.fencing.proof.claim.Protocol;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Interleaving;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Wording;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Interleaving;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.proof.claim.Move;
+import dev.fencing.sql.proof.claim.Protocol;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sqlrules.context.ProtocolCollector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The messages for statements of a claim table that do not fit together. */
-public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wording) {
+public record ProtocolMessages(ProtocolCollector protocols, ClaimTable table, Wording wording) {
 
     /** Reports a move's fault. {@code condition} is what its statement should also require. */
     public Diagnostic of(Move move, Protocol.Fault fault, String condition) {
@@ -82,7 +82,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
                 .map(protocols::isRejected)
                 .reduce(Boolean::logicalAnd)
                 .orElse(false);
-        Protocols.Statement last = protocols.statementOf(
+        ProtocolCollector.Statement last = protocols.statementOf(
                 fault.order().get(fault.order().size() - 1).orElseThrow());
         return withOrder(
                         alone.rule(),
@@ -123,7 +123,7 @@ public record ProtocolMessages(Protocols protocols, ClaimTable table, Wording wo
         for (Optional<Move> move : fault.order()) {
             leasing = move.filter(Move::renews).orElse(leasing);
             // An expiry is shown at the statement that has set the lease.
-            Protocols.Statement at = protocols.statementOf(move.orElse(leasing));
+            ProtocolCollector.Statement at = protocols.statementOf(move.orElse(leasing));
             boolean isFirstClaim = steps.isEmpty() && leasing.role() == Move.Role.CLAIM;
             keys.add(VariantKey.of(
                     move.map(ProtocolMessages::keyOf), at.line() == 0 ? "" : fileName(at.path()), at.line()));

@@ -1,10 +1,10 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.DeclaredTable;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.DeclaredTable;
 import java.util.List;
 
 /** The messages about schema changes that weaken a fence. */

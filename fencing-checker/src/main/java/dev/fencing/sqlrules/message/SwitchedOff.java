@@ -1,4 +1,4 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
 /** Says what an exemption switches off, where it is the only fix. The rules' pages describe the other exemptions. */
 public final class SwitchedOff {

@@ -1,6 +1,6 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
-import dev.fencing.write.Write;
+import dev.fencing.sql.writes.Write;
 
 /** The names of the statement kinds in messages and reports. */
 public final class WriteKindNames {

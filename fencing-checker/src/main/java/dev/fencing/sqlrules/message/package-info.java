@@ -1,5 +1,5 @@
 /** The wording of findings. */
 @NullMarked
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.write.Write;
+import dev.fencing.sql.writes.Write;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,13 +16,13 @@ import java.util.Set;
  * @param beforeGaps how many parameters precede the first gap, so that their position is known
  * @param afterGaps how many parameters follow the last gap, so that their distance from the end is known
  */
-public record Placeholders(int count, int beforeGaps, int afterGaps) {
+public record BindParameters(int count, int beforeGaps, int afterGaps) {
 
-    public Placeholders(int count) {
+    public BindParameters(int count) {
         this(count, count, count);
     }
 
-    public static Placeholders in(ParsedSql statement) {
+    public static BindParameters in(ParsedSql statement) {
         Set<String> names = new HashSet<>();
         int count = 0;
         int firstGap = Integer.MAX_VALUE;
@@ -42,8 +42,8 @@ public record Placeholders(int count, int beforeGaps, int afterGaps) {
             afterOperator = token.kind() == TokenKind.SYMBOL && !"(),".contains(token.value());
         }
         return names.isEmpty()
-                ? new Placeholders(count, Math.min(firstGap, count), count - lastGap)
-                : new Placeholders(count);
+                ? new BindParameters(count, Math.min(firstGap, count), count - lastGap)
+                : new BindParameters(count);
     }
 
     /** Returns the names of a statement's parameters in order. That of a {@code ?} is empty. */

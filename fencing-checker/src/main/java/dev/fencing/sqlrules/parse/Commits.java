@@ -1,7 +1,7 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.syntax.script.ScriptStatement;
 import java.util.Locale;
 
 /** Recognises the statements that may commit the current transaction. */
@@ -10,14 +10,14 @@ public final class Commits {
     private Commits() {}
 
     public static boolean occurIn(ParsedSql sql) {
-        return sql.statements().stream().map(Statement::tokens).anyMatch(Commits::mayCommit);
+        return sql.statements().stream().map(ScriptStatement::tokens).anyMatch(Commits::mayCommit);
     }
 
     /** Whether each statement is a query or changes rows, and so is known to leave its transaction open. */
     public static boolean areRuledOut(ParsedSql sql) {
         return !sql.statements().isEmpty()
                 && sql.statements().stream()
-                        .map(Statement::tokens)
+                        .map(ScriptStatement::tokens)
                         .allMatch(statement -> !mayCommit(statement)
                                 && statement.isAny(
                                         0, "SELECT", "WITH", "(", "FROM", "VALUES", "INSERT", "UPDATE", "DELETE",

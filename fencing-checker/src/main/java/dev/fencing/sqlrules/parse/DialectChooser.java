@@ -1,14 +1,14 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.Reading.Basis;
 import dev.fencing.sql.ScriptRunner;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.DialectHints;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Fit;
-import dev.fencing.sql.script.Statements;
+import dev.fencing.sql.syntax.dialect.DialectHints;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.script.DialectFit;
+import dev.fencing.sql.syntax.script.ScriptStatements;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -23,12 +23,12 @@ import java.util.stream.Stream;
  */
 public final class DialectChooser {
 
-    private static final Dialect AUTO = Dialects.named("auto");
-    private static final Dialect MYSQL = Dialects.named("mysql");
-    private static final Dialect H2 = Dialects.named("h2");
+    private static final Dialect AUTO = DialectNames.named("auto");
+    private static final Dialect MYSQL = DialectNames.named("mysql");
+    private static final Dialect H2 = DialectNames.named("h2");
 
     /** The databases whose strings or comments end elsewhere than those of {@code auto}. */
-    public static final List<Dialect> POSSIBLE = List.of(Dialects.named("postgresql"), MYSQL, H2);
+    public static final List<Dialect> POSSIBLE = List.of(DialectNames.named("postgresql"), MYSQL, H2);
 
     /** A dialect is tried on the statements that start within this many characters. */
     private static final int MAX_TRIED = 20_000;
@@ -42,7 +42,7 @@ public final class DialectChooser {
      * @throws IllegalArgumentException if the option names no dialect
      */
     public DialectChooser(String option, Collection<String> drivers) {
-        this.option = Dialects.named(option);
+        this.option = DialectNames.named(option);
         Set<String> databases = new HashSet<>(drivers);
         if (databases.contains("mysql")) {
             databases.remove("mariadb");
@@ -51,9 +51,10 @@ public final class DialectChooser {
         if (databases.size() > 1) {
             databases.remove(H2.id());
         }
-        boolean hasOneDialect = databases.size() == 1 && Dialects.ids().containsAll(databases);
-        this.driver =
-                hasOneDialect ? Optional.of(Dialects.named(databases.iterator().next())) : Optional.empty();
+        boolean hasOneDialect = databases.size() == 1 && DialectNames.ids().containsAll(databases);
+        this.driver = hasOneDialect
+                ? Optional.of(DialectNames.named(databases.iterator().next()))
+                : Optional.empty();
     }
 
     /** Returns the reading for a dialect that the caller has chosen. */
@@ -105,7 +106,7 @@ public final class DialectChooser {
         // Any other database whose syntax occurs remains possible.
         List<Dialect> others = hints.stream()
                 .filter(id -> !id.equals(family))
-                .map(Dialects::named)
+                .map(DialectNames::named)
                 .toList();
         return Optional.of(text.as(database, Basis.DRIVER, others));
     }
@@ -113,14 +114,14 @@ public final class DialectChooser {
     private Reading bySyntax(Candidate text, Set<String> hints) {
         // H2 and SQLite accept much of the syntax of other databases, so they remain possible.
         List<Dialect> ofDriver = driver.stream()
-                .filter(Set.of(H2, Dialects.named("sqlite"))::contains)
+                .filter(Set.of(H2, DialectNames.named("sqlite"))::contains)
                 .toList();
         if (hints.size() == 1) {
-            return text.as(Dialects.named(hints.iterator().next()), Basis.SYNTAX, ofDriver);
+            return text.as(DialectNames.named(hints.iterator().next()), Basis.SYNTAX, ofDriver);
         }
         String chars = text.sql().text();
         // A string such as 'it\'s' ends only with MySQL's escapes.
-        if (text.beginning().contains("\\'") && text.isRejectedBy(AUTO) && text.fit(MYSQL) == Fit.GOOD) {
+        if (text.beginning().contains("\\'") && text.isRejectedBy(AUTO) && text.fit(MYSQL) == DialectFit.GOOD) {
             return text.as(MYSQL, Basis.SYNTAX, POSSIBLE);
         }
         Set<String> likely = text.runner().splitsAtMarkers() ? DialectHints.strong(chars, true) : hints;
@@ -132,7 +133,7 @@ public final class DialectChooser {
         }
         // MySQL shares DUAL with Oracle, but has none of the syntax that is typical of PostgreSQL.
         return text.as(
-                Dialects.named(likely.iterator().next()),
+                DialectNames.named(likely.iterator().next()),
                 Basis.SYNTAX,
                 likely.contains("postgresql") ? ofDriver : POSSIBLE);
     }
@@ -152,12 +153,12 @@ public final class DialectChooser {
             // Without one of these, databases agree on the text's quotes.
             return Stream.of("\\", "\"", "[", "`", "#", "/*", "q'", "Q'")
                             .anyMatch(beginning().replace("#{", "")::contains)
-                    && fit(database) == Fit.REJECTED;
+                    && fit(database) == DialectFit.REJECTED;
         }
 
-        Fit fit(Dialect database) {
+        DialectFit fit(Dialect database) {
             Reading reading = as(database, Basis.SYNTAX, List.of());
-            return Statements.attempt(sql, reading, start -> start > MAX_TRIED ? sql.length() : start)
+            return ScriptStatements.attempt(sql, reading, start -> start > MAX_TRIED ? sql.length() : start)
                     .fit();
         }
 

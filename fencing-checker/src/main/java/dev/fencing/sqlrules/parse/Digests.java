@@ -1,8 +1,8 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
-import dev.fencing.rule.Migration;
-import dev.fencing.schema.Definition;
-import dev.fencing.schema.ForeignKey;
-import dev.fencing.schema.SchemaChange;
-import dev.fencing.schema.ViewQuery;
+import dev.fencing.finding.Migration;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.ForeignKey;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.schema.StoredDefinition;
+import dev.fencing.sql.schema.ViewQuery;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -111,7 +111,7 @@ public final class HistoryLoader {
         link(key.child(), key.parent());
     }
 
-    private void addNames(Definition definition, ParsedScript.Step step) {
+    private void addNames(StoredDefinition definition, ParsedScript.Step step) {
         boolean calls =
                 definition.calls().map(TableName::name).filter(names::contains).isPresent();
         if (calls || !step.writes().isEmpty()) {

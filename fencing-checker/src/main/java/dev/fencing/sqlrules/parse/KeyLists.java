@@ -1,16 +1,16 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.Writes;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.Writes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

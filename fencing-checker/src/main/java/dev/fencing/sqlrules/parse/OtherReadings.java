@@ -1,22 +1,22 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.lex.Scanner;
-import dev.fencing.sql.script.Fit;
-import dev.fencing.sql.script.RowChunks;
-import dev.fencing.sql.script.Split;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.sql.syntax.SyntaxFault;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.Writes;
-import dev.fencing.write.parse.WriteFinder;
+import dev.fencing.sql.syntax.clauses.SyntaxFault;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.lex.Scanner;
+import dev.fencing.sql.syntax.script.DialectFit;
+import dev.fencing.sql.syntax.script.RowChunks;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.syntax.script.Split;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.Writes;
+import dev.fencing.sql.writes.parse.WriteFinder;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ final class OtherReadings {
     private final Set<Seen> seen = new HashSet<>();
     private final BitSet parsed = new BitSet();
     private final Map<Integer, List<Write>> writes = new HashMap<>();
-    private List<Statement> statements;
+    private List<ScriptStatement> statements;
 
     OtherReadings(SqlText text, Reading reading, Split split) {
         this.text = text;
@@ -54,8 +54,8 @@ final class OtherReadings {
         if (split.ambiguous().isEmpty()) {
             return;
         }
-        reading.others().forEach(other -> compare(reading.on(other), Fit.REJECTED));
-        if (split.fit() != Fit.GOOD && reading.basis() != Reading.Basis.UNKNOWN) {
+        reading.others().forEach(other -> compare(reading.on(other), DialectFit.REJECTED));
+        if (split.fit() != DialectFit.GOOD && reading.basis() != Reading.Basis.UNKNOWN) {
             // The text looks misread. An earlier script or the server's settings may have changed the escapes.
             compare(reading.withBackslashEscapes(!reading.backslashEscapes()), split.fit());
             if (reading.basis() != Reading.Basis.OPTION) {
@@ -67,7 +67,7 @@ final class OtherReadings {
     }
 
     /** Returns the statements of the chosen reading, or those of another if it sees only comments. */
-    List<Statement> statements() {
+    List<ScriptStatement> statements() {
         return statements;
     }
 
@@ -77,11 +77,11 @@ final class OtherReadings {
     }
 
     /** Adds the writes of another reading, if the text suits that reading better than {@code tooBad}. */
-    private void compare(Reading other, Fit tooBad) {
+    private void compare(Reading other, DialectFit tooBad) {
         if (other.equals(reading) || (Scanner.hasSlashComments(other) && !mayDifferOnH2())) {
             return;
         }
-        Split again = Statements.attempt(text, other, this::nextStart);
+        Split again = ScriptStatements.attempt(text, other, this::nextStart);
         if (again.fit().compareTo(tooBad) >= 0) {
             return;
         }
@@ -89,14 +89,14 @@ final class OtherReadings {
             statements = again.statements();
             return;
         }
-        for (Statement statement : again.statements()) {
+        for (ScriptStatement statement : again.statements()) {
             if (differs(statement.tokens(), other)) {
                 forEachWrite(statement, other, write -> add(write, statement.tokens()));
             }
         }
     }
 
-    private static void forEachWrite(Statement statement, Reading in, Consumer<Write> action) {
+    private static void forEachWrite(ScriptStatement statement, Reading in, Consumer<Write> action) {
         RowChunks.forEach(
                 statement, in, chunk -> WriteFinder.parse(chunk, in).writes().forEach(action));
     }

@@ -1,14 +1,14 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
-import dev.fencing.schema.SchemaChange;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.write.ParsedStatement;
-import dev.fencing.write.Write;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.writes.ParsedStatement;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -90,7 +90,7 @@ public final class ParsedScript {
         return migration;
     }
 
-    public List<Statement> statements() {
+    public List<ScriptStatement> statements() {
         return sql.statements();
     }
 

@@ -1,26 +1,26 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
-import dev.fencing.schema.SchemaChange;
-import dev.fencing.schema.SchemaChanges;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.DialectHints;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.psql.PsqlVariables;
-import dev.fencing.sql.script.RowChunks;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.ParsedStatement;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
-import dev.fencing.write.parse.WriteFinder;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.schema.SchemaChanges;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.dialect.DialectHints;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.psql.PsqlVariables;
+import dev.fencing.sql.syntax.script.RowChunks;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.writes.ParsedStatement;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sql.writes.parse.WriteFinder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -185,7 +185,7 @@ public final class ParsedSql {
         return substituted().text();
     }
 
-    List<Statement> statements() {
+    List<ScriptStatement> statements() {
         return others().statements();
     }
 
@@ -200,7 +200,7 @@ public final class ParsedSql {
     Effects effects(int index) {
         Effects known = effects.get(index);
         if (known == null) {
-            Statement statement = statements().get(index);
+            ScriptStatement statement = statements().get(index);
             known = parse(statement, index);
             if (isShort() && (kind != Kind.SCRIPT || !statement.dataOnly())) {
                 effects.put(index, known);
@@ -231,7 +231,7 @@ public final class ParsedSql {
         statements().forEach(statement -> statement.batch().startPass());
     }
 
-    private List<Write> writes(Predicate<Statement> selected) {
+    private List<Write> writes(Predicate<ScriptStatement> selected) {
         startPass();
         List<Write> writes = new ArrayList<>();
         for (int i = 0; i < statements().size(); i++) {
@@ -258,7 +258,7 @@ public final class ParsedSql {
         return substituted;
     }
 
-    private Effects parse(Statement statement, int index) {
+    private Effects parse(ScriptStatement statement, int index) {
         ParsedStatement parsed = WriteFinder.parse(statement, dialect);
         List<Write> writes = new ArrayList<>(parsed.writes());
         writes.addAll(others().writesAt(index));

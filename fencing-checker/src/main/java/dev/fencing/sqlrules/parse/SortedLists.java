@@ -1,4 +1,4 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import java.util.List;
 import java.util.function.ToIntFunction;

@@ -1,12 +1,12 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.Verbs;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.sql.syntax.WithClause;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.clauses.WithClause;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;

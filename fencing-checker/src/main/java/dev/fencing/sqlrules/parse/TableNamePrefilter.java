@@ -1,4 +1,4 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Verbs;

@@ -1,14 +1,14 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,6 +1,6 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.Finding;
+import dev.fencing.finding.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

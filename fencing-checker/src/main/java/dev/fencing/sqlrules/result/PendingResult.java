@@ -1,14 +1,14 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.WriteSite.Effect;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.message.WriteKindNames;
-import dev.fencing.rule.parse.Extent;
-import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.WriteSite.Effect;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Write;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.message.WriteKindNames;
+import dev.fencing.sqlrules.parse.Extent;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

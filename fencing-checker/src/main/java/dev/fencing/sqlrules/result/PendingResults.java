@@ -1,9 +1,9 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.SetUpStep;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.SetUpStep;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

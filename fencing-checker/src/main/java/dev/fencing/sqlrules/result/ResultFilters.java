@@ -1,15 +1,15 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.WriteSite;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Filters and changes the findings of a result. Its writes stay as they are, unless there is an argument for them. */
-public final class Results {
+public final class ResultFilters {
 
-    private Results() {}
+    private ResultFilters() {}
 
     public static CheckResult filter(CheckResult result, Predicate<Finding> finding) {
         return new CheckResult(result.findings().stream().filter(finding).toList(), result.sites());

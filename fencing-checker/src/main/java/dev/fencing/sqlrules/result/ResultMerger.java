@@ -1,12 +1,12 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.message.Messages;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.sqlrules.message.Messages;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,7 +69,7 @@ public final class ResultMerger {
         ofAllVariants.stream()
                 .filter(each -> each.rule() == Rule.UnparsableSql && !Messages.isIncomplete(each))
                 .forEach(each -> incomplete.remove(each.start()));
-        return Results.filter(
+        return ResultFilters.filter(
                 result,
                 each -> !Messages.isIncomplete(each),
                 site -> !site.note().equals(Rule.UnparsableSql.id()) || !incomplete.contains(site.start()));

@@ -1,10 +1,10 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.Causality;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
+import dev.fencing.finding.Causality;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,15 +1,15 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.earlier.EarlierHashes;
-import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.parse.Digests;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.earlier.EarlierHashes;
+import dev.fencing.sqlrules.message.Diagnostic;
+import dev.fencing.sqlrules.parse.Digests;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;

@@ -1,6 +1,6 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.WriteSite;
 import java.util.Optional;
 
 /** Finds the code whose writes can reach the database in a session that has told the guards nothing. */

@@ -1,12 +1,12 @@
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,13 +29,14 @@ public final class UnprovedWrites {
      * SQL is accepted, or would be without its {@code UnverifiableEpoch} findings.
      */
     public static boolean countMatters(CheckResult found) {
-        return Results.filter(found, each -> each.rule() != Rule.UnverifiableEpoch)
+        return ResultFilters.filter(found, each -> each.rule() != Rule.UnverifiableEpoch)
                 .isAccepted();
     }
 
     public static CheckResult unknownEpoch(CheckResult found, String fix) {
         String message = "The origin of the epoch bound to this statement cannot be determined.";
-        return Results.map(report(found, Rule.UnverifiableEpoch, message, fix), each -> each.ofKind(FaultKind.SEVERE));
+        return ResultFilters.map(
+                report(found, Rule.UnverifiableEpoch, message, fix), each -> each.ofKind(FaultKind.SEVERE));
     }
 
     public static CheckResult unknownSql(CheckResult found) {

@@ -1,5 +1,5 @@
 /** Results before allowances apply, and their combination into findings. */
 @NullMarked
-package dev.fencing.rule.result;
+package dev.fencing.sqlrules.result;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

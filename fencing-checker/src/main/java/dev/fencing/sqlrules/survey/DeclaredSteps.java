@@ -1,7 +1,7 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
-import dev.fencing.rule.JobStep;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.finding.JobStep;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntBiFunction;

@@ -1,8 +1,8 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.TableName;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.TableOptions;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -140,7 +140,7 @@ public final class JobTableInference {
                 && (claim.stores(lease, StoredValue.Kind.NOW) || !ColumnNames.EXPIRY.test(lease));
         List<SurveyedStatement> claims =
                 table.all().stream().filter(each -> claims(each, key)).toList();
-        return new StatementRoles(
+        return new StatementActors(
                         best,
                         claims,
                         new ClaimTable(

@@ -1,7 +1,7 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
-import dev.fencing.rule.context.SeenUpdate;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.SeenUpdate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
-import dev.fencing.rule.check.UniqueKeyRules;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.UniqueKeyRules;
 import java.util.ArrayList;
 import java.util.List;
 

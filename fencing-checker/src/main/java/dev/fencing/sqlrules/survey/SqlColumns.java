@@ -1,13 +1,13 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
-import dev.fencing.proof.claim.RowKeys;
-import dev.fencing.rule.context.SeenUpdate;
-import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.proof.claim.RowKeys;
+import dev.fencing.sqlrules.context.SeenUpdate;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,16 +1,16 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
-import dev.fencing.rule.SurveyedJob.Form;
-import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.finding.SurveyedJob.Form;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

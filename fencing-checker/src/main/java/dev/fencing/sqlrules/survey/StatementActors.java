@@ -1,9 +1,9 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.survey.InferredTable.Role;
-import dev.fencing.rule.survey.InferredTable.Takeover;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.finding.JobStep;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sqlrules.survey.InferredTable.Role;
+import dev.fencing.sqlrules.survey.InferredTable.Takeover;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says who runs each statement of a job table. Only what a worker reaches after its claim can be a stale worker's. */
-final class StatementRoles {
+final class StatementActors {
     private final ClaimCandidate best;
     private final List<SurveyedStatement> claims;
     private final ClaimTable declared;
@@ -21,7 +21,7 @@ final class StatementRoles {
     private final List<SurveyedStatement> reaping;
     private final boolean seesWorker;
 
-    StatementRoles(ClaimCandidate best, List<SurveyedStatement> claims, ClaimTable declared, boolean hasToken) {
+    StatementActors(ClaimCandidate best, List<SurveyedStatement> claims, ClaimTable declared, boolean hasToken) {
         this.best = best;
         this.claims = claims;
         this.declared = declared;

@@ -1,4 +1,4 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,7 +1,7 @@
-package dev.fencing.rule.survey;
+package dev.fencing.sqlrules.survey;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.code.library;
+package dev.fencing.java.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,21 +1,21 @@
-package dev.fencing.proof;
+package dev.fencing.sql.proof;
 
-import dev.fencing.proof.claim.ClaimProof;
-import dev.fencing.proof.claim.ClaimSetting;
-import dev.fencing.proof.claim.ClaimVerdict;
-import dev.fencing.proof.fence.FenceProof;
-import dev.fencing.proof.fence.Verdict;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
-import dev.fencing.write.parse.WriteFinder;
+import dev.fencing.sql.proof.claim.ClaimProof;
+import dev.fencing.sql.proof.claim.ClaimSetting;
+import dev.fencing.sql.proof.claim.ClaimVerdict;
+import dev.fencing.sql.proof.fence.FenceProof;
+import dev.fencing.sql.proof.fence.Verdict;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sql.writes.parse.WriteFinder;
 import java.util.List;
 
 /** A test fixture that runs the proofs on a statement with fixture tables, dialect and rules. */
@@ -26,11 +26,12 @@ public record ProofFixture(Declarations declarations, Dialect dialect, ProofRule
     public static final ProofFixture SEQUENCED = tables("inventory:writer_epoch:STRICT:writer_seq", "jobs");
 
     public static ProofFixture tables(String fenced, String claims) {
-        return new ProofFixture(TableOptions.parse(fenced, claims), Dialects.named("postgresql"), ProofRules.SCRIPT);
+        return new ProofFixture(
+                TableOptions.parse(fenced, claims), DialectNames.named("postgresql"), ProofRules.SCRIPT);
     }
 
     public ProofFixture in(String dialect) {
-        return new ProofFixture(declarations, Dialects.named(dialect), rules);
+        return new ProofFixture(declarations, DialectNames.named(dialect), rules);
     }
 
     public ProofFixture under(ProofRules others) {
@@ -50,8 +51,8 @@ public record ProofFixture(Declarations declarations, Dialect dialect, ProofRule
 
     /** Returns the statement's only write to a declared table. */
     public Write.ToTable write(String sql) {
-        List<Write.ToTable> writes = Statements.split(SqlText.of(sql), dialect).stream()
-                .flatMap((Statement statement) -> WriteFinder.parse(statement, dialect).writes().stream())
+        List<Write.ToTable> writes = ScriptStatements.split(SqlText.of(sql), dialect).stream()
+                .flatMap((ScriptStatement statement) -> WriteFinder.parse(statement, dialect).writes().stream())
                 .filter(Write.ToTable.class::isInstance)
                 .map(Write.ToTable.class::cast)
                 .filter(write -> declarations.fenced(table(write)).isPresent()
@@ -67,9 +68,9 @@ public record ProofFixture(Declarations declarations, Dialect dialect, ProofRule
         return write.writeScope().kind() == WriteScope.Kind.SCRIPT ? rules : ProofRules.ROUTINE;
     }
 
-    private static dev.fencing.table.TableName table(Write.ToTable write) {
+    private static dev.fencing.sql.tables.TableName table(Write.ToTable write) {
         return write.target().name() instanceof Target.Name.Known known
                 ? known.table()
-                : dev.fencing.table.TableName.of("?");
+                : dev.fencing.sql.tables.TableName.of("?");
     }
 }

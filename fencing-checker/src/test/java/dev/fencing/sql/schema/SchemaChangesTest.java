@@ -1,14 +1,14 @@
-package dev.fencing.schema;
+package dev.fencing.sql.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -149,8 +149,8 @@ final class SchemaChangesTest {
 
     static Schema schema(String dialect, String sql) {
         SchemaBuilder builder = SchemaBuilder.from(Schema.unknown());
-        Dialect named = Dialects.named(dialect);
-        for (Statement statement : Statements.split(SqlText.of(sql), named)) {
+        Dialect named = DialectNames.named(dialect);
+        for (ScriptStatement statement : ScriptStatements.split(SqlText.of(sql), named)) {
             SchemaChanges.in(statement, named).forEach(builder::apply);
         }
         return builder.schema();
@@ -158,8 +158,8 @@ final class SchemaChangesTest {
 
     private static List<String> changes(String dialect, String sql) {
         List<String> descriptions = new ArrayList<>();
-        Dialect named = Dialects.named(dialect);
-        for (Statement statement : Statements.split(SqlText.of(sql), named)) {
+        Dialect named = DialectNames.named(dialect);
+        for (ScriptStatement statement : ScriptStatements.split(SqlText.of(sql), named)) {
             SchemaChanges.in(statement, named).forEach(change -> descriptions.add(describe(change)));
         }
         return descriptions;

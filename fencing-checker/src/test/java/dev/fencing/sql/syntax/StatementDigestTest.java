@@ -1,4 +1,4 @@
-package dev.fencing.sql;
+package dev.fencing.sql.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

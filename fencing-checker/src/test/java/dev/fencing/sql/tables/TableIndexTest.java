@@ -1,4 +1,4 @@
-package dev.fencing.table;
+package dev.fencing.sql.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,7 @@
-package dev.fencing.table;
+package dev.fencing.sql.tables;
 
-import static dev.fencing.table.FencedTable.Comparison.REENTRANT;
-import static dev.fencing.table.FencedTable.Comparison.STRICT;
+import static dev.fencing.sql.tables.FencedTable.Comparison.REENTRANT;
+import static dev.fencing.sql.tables.FencedTable.Comparison.STRICT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

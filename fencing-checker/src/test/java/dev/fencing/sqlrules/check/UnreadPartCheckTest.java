@@ -1,11 +1,12 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.check.UnreadPartCheck;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.tables.TableOptions;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,8 @@
-package dev.fencing.rule.message;
+package dev.fencing.sqlrules.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.FixKind;
+import dev.fencing.finding.FixKind;
 import org.junit.jupiter.api.Test;
 
 final class AdviceTest {

@@ -1,11 +1,10 @@
-package dev.fencing.rule;
+package dev.fencing.sqlrules.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ final class ParsedScriptTest {
             assertThat(scripts).isNotEmpty();
             for (Path script : scripts) {
                 ParsedScript parsed = ParsedScript.of(
-                        new SqlSource("a.sql", SqlText.of(Files.readString(script)), Dialects.named(dialect)), 0);
+                        new SqlSource("a.sql", SqlText.of(Files.readString(script)), DialectNames.named(dialect)), 0);
                 parsed.forEachStep(step ->
                         assertThat(content(step)).as("%s", script).isEqualTo(content(parsed.step(step.index()))));
             }

@@ -1,11 +1,11 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,12 +19,12 @@ final class SqlParserTest {
         List<SqlText> parsed = new ArrayList<>();
         SqlParser parser = new SqlParser(text -> {
             parsed.add(text);
-            return Dialects.detect(text);
+            return DialectNames.detect(text);
         });
 
         Write first = parser.parse(at(10, UPDATE)).writes().get(0);
 
-        assertThat(Placeholders.in(parser.parse(at(10, UPDATE))).count()).isEqualTo(2);
+        assertThat(BindParameters.in(parser.parse(at(10, UPDATE))).count()).isEqualTo(2);
         assertThat(ParsedScript.of("A.java", parser.parse(at(10, UPDATE)), 0)
                         .step(0)
                         .writes())
@@ -47,8 +47,8 @@ final class SqlParserTest {
         ParsedSql mysql = SqlParser.forDialect("mysql").parse(text);
         ParsedSql postgresql = SqlParser.forDialect("postgresql").parse(text);
 
-        assertThat(Placeholders.in(mysql).count()).isZero();
-        assertThat(Placeholders.in(postgresql).count()).isOne();
+        assertThat(BindParameters.in(mysql).count()).isZero();
+        assertThat(BindParameters.in(postgresql).count()).isOne();
         assertThat(mysql.fingerprintDialect()).isSameAs(postgresql.fingerprintDialect());
     }
 

@@ -1,4 +1,4 @@
-package dev.fencing.rule.parse;
+package dev.fencing.sqlrules.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 /** The error messages of a table's guards. */
 final class GuardMessage {

@@ -1,6 +1,6 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 
 /** Names a table's triggers and functions within the database's length limit. */
 final class GuardName {

@@ -1,4 +1,4 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 /**
  * The SQL scripts that install and remove guards. Each is safe to run more than once.

@@ -1,16 +1,16 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
-import dev.fencing.guard.ScriptedGuard.Cause;
-import dev.fencing.schema.Definition;
-import dev.fencing.schema.SchemaChange;
-import dev.fencing.schema.SchemaChanges;
+import dev.fencing.database.guards.ScriptedGuard.Cause;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.schema.SchemaChanges;
+import dev.fencing.sql.schema.StoredDefinition;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class GuardState {
         GuardDialect generator = GuardDialect.named(dialect);
         SqlText script = SqlText.of(generator.asScript(
                 tables.stream().map(table -> generator.install(table, version)).collect(Collectors.joining())));
-        return after(List.of(new SqlSource("", script, Dialects.named(dialect))));
+        return after(List.of(new SqlSource("", script, DialectNames.named(dialect))));
     }
 
     /** Whether a script may create, change or drop a guard, or switch its mode. */
@@ -148,7 +148,7 @@ public final class GuardState {
 
     private void run(SqlSource script) {
         boolean mayChangeModes = mentionsGuard(script);
-        for (Statement statement : Statements.split(script.text(), script.dialect())) {
+        for (ScriptStatement statement : ScriptStatements.split(script.text(), script.dialect())) {
             if (mayChangeModes) {
                 modes = modes.after(statement.tokens().asWritten());
             }
@@ -177,12 +177,12 @@ public final class GuardState {
     private void apply(SchemaChange change, Function<String, Cause> cause) {
         if (change instanceof SchemaChange.Define define) {
             define(define, cause);
-        } else if (change instanceof SchemaChange.Undefine drop && drop.kind() == Definition.Kind.TRIGGER) {
+        } else if (change instanceof SchemaChange.Undefine drop && drop.kind() == StoredDefinition.Kind.TRIGGER) {
             markRemoved(
                     guard -> guard.name().matches(drop.name())
                             && drop.on().map(guard.table()::matches).orElse(true),
                     cause.apply("drops"));
-        } else if (change instanceof SchemaChange.Undefine drop && drop.kind() == Definition.Kind.ROUTINE) {
+        } else if (change instanceof SchemaChange.Undefine drop && drop.kind() == StoredDefinition.Kind.ROUTINE) {
             markRemoved(guard -> calls(guard, drop.name()), cause.apply("drops the function of"));
         } else if (change instanceof SchemaChange.SwitchTrigger toggle) {
             guards.replaceAll(guard -> guard.table().matches(toggle.table())
@@ -204,20 +204,20 @@ public final class GuardState {
     }
 
     private void define(SchemaChange.Define define, Function<String, Cause> cause) {
-        Definition definition = define.definition();
+        StoredDefinition definition = define.definition();
         if (!definition.name().name().contains(GuardName.PREFIX)) {
             return;
         }
         String written = define.at().asWritten();
         String text = normalised(written);
-        if (definition.kind() == Definition.Kind.ROUTINE) {
+        if (definition.kind() == StoredDefinition.Kind.ROUTINE) {
             functions.removeIf(function -> function.name().matches(definition.name()));
             boolean isCalled = guards.stream().anyMatch(guard -> guard.exists() && calls(guard, definition.name()));
             functions.add(new GuardFunction(
                     definition.name(),
                     text,
                     Optional.of(cause.apply("replaces the function of")).filter(any -> isCalled)));
-        } else if (definition.kind() == Definition.Kind.TRIGGER
+        } else if (definition.kind() == StoredDefinition.Kind.TRIGGER
                 && definition.on().isPresent()) {
             TableName table = definition.on().get();
             boolean replaces = guards.removeIf(
@@ -240,7 +240,7 @@ public final class GuardState {
      * Builds the {@code DROP TRIGGER} statement for a trigger. Only PostgreSQL needs {@code ON table} in it, and only
      * PostgreSQL triggers call a function, so the clause is added if the trigger calls one.
      */
-    private static String drop(Definition trigger, String written) {
+    private static String drop(StoredDefinition trigger, String written) {
         Matcher names = TRIGGER_AND_TABLE.matcher(written);
         boolean found = names.find();
         String table = found ? names.group(2) : trigger.on().orElseThrow().toString();

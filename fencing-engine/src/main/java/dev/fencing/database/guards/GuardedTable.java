@@ -1,10 +1,10 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.Spelling;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.Spelling;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

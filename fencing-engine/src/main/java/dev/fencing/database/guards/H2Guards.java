@@ -1,6 +1,6 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
-import dev.fencing.guard.GuardedTable.Order;
+import dev.fencing.database.guards.GuardedTable.Order;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 /**
  * The Java source of a guard on H2 that can record a row in {@link ObservedWrites}.

@@ -1,4 +1,4 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 /**
  * The statements that bound how long a script waits for a table. While a schema change waits behind a long transaction,

@@ -1,6 +1,6 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class MySqlGuards implements GuardDialect {
      */
     private static final int MAX_MESSAGE_LENGTH = 128;
 
-    private static final Comparison.Syntax SYNTAX = new Comparison.Syntax(
+    private static final RefusalConditions.Syntax SYNTAX = new RefusalConditions.Syntax(
             MySqlGuards::quoted,
             "CAST(@fencing_epoch AS SIGNED)",
             "@fencing_non_job = 1",
@@ -122,7 +122,7 @@ final class MySqlGuards implements GuardDialect {
 
     @Override
     public List<GuardTrigger> triggers(GuardedTable table, GuardVersion version) {
-        Comparison comparison = new Comparison(table, SYNTAX, version);
+        RefusalConditions comparison = new RefusalConditions(table, SYNTAX, version);
         return table.events().stream()
                 .map(event -> TRIGGERS.trigger(
                         table,

@@ -1,4 +1,4 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 /**
  * The statements with which an observing guard records a row in {@link ObservedWrites} on MySQL and MariaDB.

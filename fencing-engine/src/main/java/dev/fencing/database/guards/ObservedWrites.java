@@ -1,4 +1,4 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 /**
  * The table in which observing guards record the writes that they would have refused. Each schema with such guards has

@@ -1,6 +1,6 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
-import dev.fencing.guard.GuardedTable.Order;
+import dev.fencing.database.guards.GuardedTable.Order;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class PostgreSqlGuards implements GuardDialect {
     private static final List<String> SUFFIXES =
             List.of("_insert", "_update", "_stored", "_unstored", "_delete", "_truncate");
 
-    private static final Comparison.Syntax SYNTAX = new Comparison.Syntax(
+    private static final RefusalConditions.Syntax SYNTAX = new RefusalConditions.Syntax(
             PostgreSqlGuards::quoted,
             "NULLIF(current_setting('fencing.epoch', true), '')::bigint",
             "current_setting('fencing.non_job', true) = 'on'",
@@ -173,7 +173,7 @@ final class PostgreSqlGuards implements GuardDialect {
     }
 
     private static List<Trigger> plan(GuardedTable table, GuardVersion version) {
-        Comparison comparison = new Comparison(table, SYNTAX, version);
+        RefusalConditions comparison = new RefusalConditions(table, SYNTAX, version);
         GuardMessage message = new GuardMessage(table, version, "SET LOCAL fencing.non_job = 'on'");
         List<Trigger> triggers = new ArrayList<>();
         for (RowEvent event : table.events()) {

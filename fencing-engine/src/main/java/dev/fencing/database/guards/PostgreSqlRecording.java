@@ -1,4 +1,4 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 /**
  * The PL/pgSQL with which an observing guard records a write in {@link ObservedWrites}.

@@ -1,13 +1,13 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
-import dev.fencing.guard.GuardedTable.Order;
+import dev.fencing.database.guards.GuardedTable.Order;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the SQL conditions under which a guard refuses a write, for PostgreSQL, MySQL and MariaDB. */
-final class Comparison {
+final class RefusalConditions {
 
     /**
      * The SQL expressions that differ between databases.
@@ -26,7 +26,7 @@ final class Comparison {
     private final String epoch;
     private final Optional<String> sequence;
 
-    Comparison(GuardedTable table, Syntax syntax, GuardVersion version) {
+    RefusalConditions(GuardedTable table, Syntax syntax, GuardVersion version) {
         this.table = table;
         this.syntax = syntax;
         this.version = version;

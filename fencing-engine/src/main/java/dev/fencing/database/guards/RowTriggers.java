@@ -1,4 +1,4 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 import java.util.List;
 import java.util.function.UnaryOperator;

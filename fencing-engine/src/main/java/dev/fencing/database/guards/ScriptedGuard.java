@@ -1,7 +1,7 @@
-package dev.fencing.guard;
+package dev.fencing.database.guards;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.Optional;
 
 /**

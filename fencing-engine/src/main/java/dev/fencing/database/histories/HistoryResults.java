@@ -1,9 +1,9 @@
-package dev.fencing.migration.check;
+package dev.fencing.database.histories;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.sql.SqlSource;
 import java.util.ArrayList;
 import java.util.HashSet;

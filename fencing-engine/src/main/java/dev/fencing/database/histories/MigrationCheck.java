@@ -1,22 +1,22 @@
-package dev.fencing.migration.check;
+package dev.fencing.database.histories;
 
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.Migration;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.file.Step;
-import dev.fencing.input.file.Step.Overtaking;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Migration;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.result.Results;
-import dev.fencing.schema.Schema;
+import dev.fencing.input.file.MigrationStep;
+import dev.fencing.input.file.MigrationStep.Overtaking;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -49,13 +49,13 @@ public final class MigrationCheck {
             Rule.UnfencedAcknowledgement);
 
     private final Inputs inputs;
-    private final SqlChecker checker;
+    private final SqlRules checker;
 
     private final String dialect;
     private final Optional<TableName> leaseTable;
-    private final IdentityHashMap<List<Step>, Optional<TableName>> leaseTables = new IdentityHashMap<>();
+    private final IdentityHashMap<List<MigrationStep>, Optional<TableName>> leaseTables = new IdentityHashMap<>();
 
-    public MigrationCheck(Inputs inputs, SqlChecker checker) {
+    public MigrationCheck(Inputs inputs, SqlRules checker) {
         this(inputs, checker, "auto", Optional.empty());
     }
 
@@ -63,7 +63,7 @@ public final class MigrationCheck {
      * @param dialect the value of {@code fencing.dialect}
      * @param leaseTable the table with which protection starts; empty if no table has {@code requestsMayWrite}
      */
-    public MigrationCheck(Inputs inputs, SqlChecker checker, String dialect, Optional<TableName> leaseTable) {
+    public MigrationCheck(Inputs inputs, SqlRules checker, String dialect, Optional<TableName> leaseTable) {
         this.leaseTable = leaseTable;
         this.dialect = dialect.strip().toLowerCase(Locale.ROOT);
         this.inputs = inputs;
@@ -78,7 +78,7 @@ public final class MigrationCheck {
     /** The same on top of another module's schema. */
     public Schema after(Schema before) {
         Schema schema = before;
-        for (List<Step> history : inputs.histories()) {
+        for (List<MigrationStep> history : inputs.histories()) {
             // Another order of the same migrations leaves the same schema.
             if (reordering(history).isEmpty()) {
                 schema = checker.withSchema(schema).schemaAfter(migrations(history));
@@ -94,7 +94,7 @@ public final class MigrationCheck {
      */
     public CheckResult sql(CheckResult ofScripts) {
         HistoryResults results = new HistoryResults();
-        for (List<Step> history : inputs.histories()) {
+        for (List<MigrationStep> history : inputs.histories()) {
             CheckResult result = check(history, leaseTableOf(history));
             Stream<SqlSource> texts =
                     history.stream().flatMap(step -> Stream.concat(step.texts().stream(), step.undoing().stream()));
@@ -106,7 +106,7 @@ public final class MigrationCheck {
                             .orElse(finding));
         }
         results.add(inputs.scripts().stream(), ofScripts, finding -> finding);
-        for (List<Step> history : inputs.histories()) {
+        for (List<MigrationStep> history : inputs.histories()) {
             Map<String, Overtaking> doubts = doubts(history);
             if (!doubts.isEmpty()) {
                 results.addOld(
@@ -121,13 +121,13 @@ public final class MigrationCheck {
         }
         // An applied migration cannot be edited, so what accepted its writes before the lease table came must stay in
         // use.
-        for (List<Step> history : inputs.histories()) {
+        for (List<MigrationStep> history : inputs.histories()) {
             if (leaseTableOf(history).isPresent()) {
                 results.addOld(check(history, Optional.empty()), MigrationCheck::hidden);
             }
         }
         // The Java analysis reports the DDL in Java migrations itself.
-        return Results.filter(
+        return ResultFilters.filter(
                 results.merged(),
                 finding -> !finding.path().endsWith(".java") || finding.rule() == Rule.EpochColumnMissing);
     }
@@ -137,13 +137,13 @@ public final class MigrationCheck {
      */
     public CheckResult inHistory(CheckResult java) {
         Map<String, Set<String>> protectedIn = new HashMap<>();
-        Map<String, Map<String, Step>> startsFor = new HashMap<>();
-        for (List<Step> history : inputs.histories()) {
+        Map<String, Map<String, MigrationStep>> startsFor = new HashMap<>();
+        for (List<MigrationStep> history : inputs.histories()) {
             if (history.stream().allMatch(step -> step.javaFiles().isEmpty())) {
                 continue;
             }
             List<Set<TableName>> tables = checker.protectedTables(migrations(history), leaseTableOf(history));
-            Map<String, Step> starts = starts(history);
+            Map<String, MigrationStep> starts = starts(history);
             for (int i = 0; i < history.size(); i++) {
                 for (String path : history.get(i).javaFiles()) {
                     startsFor.putIfAbsent(path, starts);
@@ -189,8 +189,8 @@ public final class MigrationCheck {
     }
 
     /** Returns the migration that starts each table's protection, if one does. */
-    private Map<String, Step> starts(List<Step> history) {
-        Map<String, Step> starts = new HashMap<>();
+    private Map<String, MigrationStep> starts(List<MigrationStep> history) {
+        Map<String, MigrationStep> starts = new HashMap<>();
         checker.timeline(migrations(history), leaseTableOf(history))
                 .starts()
                 .forEach((table, index) -> starts.put(table.name().toString(), history.get(index)));
@@ -198,11 +198,11 @@ public final class MigrationCheck {
     }
 
     /** Returns the tables whose protection may have started before any of the earlier migrations was added. */
-    private Map<String, Overtaking> doubts(List<Step> history) {
+    private Map<String, Overtaking> doubts(List<MigrationStep> history) {
         return history.stream().allMatch(step -> step.overtaking().isEmpty()) ? Map.of() : doubts(starts(history));
     }
 
-    private static Map<String, Overtaking> doubts(Map<String, Step> starts) {
+    private static Map<String, Overtaking> doubts(Map<String, MigrationStep> starts) {
         Map<String, Overtaking> doubts = new TreeMap<>();
         starts.forEach((table, start) ->
                 start.overtaking().filter(why -> !why.known()).ifPresent(why -> doubts.put(table, why)));
@@ -210,9 +210,9 @@ public final class MigrationCheck {
     }
 
     /** Returns the lease table, if the history creates it in a migration whose predecessors are known to run first. */
-    private Optional<TableName> leaseTableOf(List<Step> history) {
+    private Optional<TableName> leaseTableOf(List<MigrationStep> history) {
         return leaseTables.computeIfAbsent(history, key -> {
-            List<Step> ordered = history.stream()
+            List<MigrationStep> ordered = history.stream()
                     .filter(MigrationCheck::hasKnownPredecessors)
                     .toList();
             return leaseTable.filter(
@@ -221,7 +221,7 @@ public final class MigrationCheck {
     }
 
     /** Liquibase runs a new changeSet wherever it stands, and only a generated changelog lists the old ones. */
-    private static boolean hasKnownPredecessors(Step step) {
+    private static boolean hasKnownPredecessors(MigrationStep step) {
         return step.overtaking().map(Overtaking::known).orElse(true)
                 && (!step.isChangeSet() || step.name().contains("::fencing:"));
     }
@@ -245,7 +245,7 @@ public final class MigrationCheck {
     }
 
     /** Returns why a history is not in the order of a fresh database, if that is so. */
-    private static Optional<Overtaking> reordering(List<Step> history) {
+    private static Optional<Overtaking> reordering(List<MigrationStep> history) {
         return history.stream()
                 .flatMap(step -> step.overtaking().stream())
                 .filter(Overtaking::known)
@@ -258,17 +258,17 @@ public final class MigrationCheck {
     }
 
     /** The epoch column is added only for the configured database, so the folders of the others need not have it. */
-    private CheckResult check(List<Step> history, Optional<TableName> lease) {
+    private CheckResult check(List<MigrationStep> history, Optional<TableName> lease) {
         CheckResult result = checker.history(migrations(history), lease);
         Set<String> folders = vendorFolders(history);
         boolean ofAnother = !folders.isEmpty()
                 && !folders.contains(dialect)
                 && inputs.histories().stream()
                         .anyMatch(each -> vendorFolders(each).contains(dialect));
-        return Results.filter(result, finding -> !ofAnother || finding.rule() != Rule.EpochColumnMissing);
+        return ResultFilters.filter(result, finding -> !ofAnother || finding.rule() != Rule.EpochColumnMissing);
     }
 
-    private static Set<String> vendorFolders(List<Step> history) {
+    private static Set<String> vendorFolders(List<MigrationStep> history) {
         return history.stream()
                 .filter(step -> !step.isChangeSet())
                 .flatMap(step -> step.databases().stream())
@@ -279,7 +279,7 @@ public final class MigrationCheck {
         return protectedTables == null || written.map(protectedTables::contains).orElse(!protectedTables.isEmpty());
     }
 
-    private static List<Migration> migrations(List<Step> history) {
-        return history.stream().map(Step::migration).toList();
+    private static List<Migration> migrations(List<MigrationStep> history) {
+        return history.stream().map(MigrationStep::migration).toList();
     }
 }

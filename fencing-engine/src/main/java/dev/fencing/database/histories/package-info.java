@@ -1,5 +1,5 @@
 /** Checks the statements of migrations in their order. */
 @NullMarked
-package dev.fencing.migration.check;
+package dev.fencing.database.histories;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardTrigger;
-import dev.fencing.rule.Finding;
+import dev.fencing.database.guards.GuardTrigger;
+import dev.fencing.finding.Finding;
 import dev.fencing.sql.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,7 +31,7 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
      * Returns the DDL of the objects that can write a table, such as triggers and routines, and of the views through
      * which it can be written.
      */
-    List<Definition> definitions(Connection connection) throws SQLException;
+    List<LiveDefinition> definitions(Connection connection) throws SQLException;
 
     /** Returns a message for each object that may write a table but has no readable SQL, such as an H2 Java trigger. */
     default List<String> unread(Connection connection) throws SQLException {

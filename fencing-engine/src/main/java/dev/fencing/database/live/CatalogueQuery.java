@@ -1,4 +1,4 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -8,16 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs queries against a database's system catalogue and collects their rows. */
-final class Query {
+final class CatalogueQuery {
 
-    private Query() {}
+    private CatalogueQuery() {}
 
     /**
      * Runs a query whose three columns are a schema, an object name and the object's DDL, and returns one
-     * {@link Definition} for each row. No column may be {@code NULL}.
+     * {@link LiveDefinition} for each row. No column may be {@code NULL}.
      */
-    static List<Definition> definitions(Connection connection, String kind, String sql) throws SQLException {
-        return rows(connection, sql, row -> new Definition(kind, row.getString(1), row.getString(2), row.getString(3)));
+    static List<LiveDefinition> definitions(Connection connection, String kind, String sql) throws SQLException {
+        return rows(
+                connection, sql, row -> new LiveDefinition(kind, row.getString(1), row.getString(2), row.getString(3)));
     }
 
     /** Runs a query and returns the values of its first column. */

@@ -1,6 +1,6 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.ModeTable;
+import dev.fencing.database.guards.ModeTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class Definers {
 
     static List<Problem> check(Connection connection, LiveTable table) throws SQLException {
         List<Problem> problems = new ArrayList<>();
-        for (String definer : Query.texts(connection, DEFINERS, table.schema(), table.name())) {
+        for (String definer : CatalogueQuery.texts(connection, DEFINERS, table.schema(), table.name())) {
             // A server that runs without privilege checks records no account.
             if (!definer.matches("@?")) {
                 check(connection, table, definer).ifPresent(problems::add);
@@ -48,7 +48,8 @@ final class Definers {
     private static Optional<Problem> check(Connection connection, LiveTable table, String definer) throws SQLException {
         MySqlGrants grants;
         try {
-            boolean isOwn = Query.texts(connection, "SELECT CURRENT_USER()").contains(definer);
+            boolean isOwn =
+                    CatalogueQuery.texts(connection, "SELECT CURRENT_USER()").contains(definer);
             grants = isOwn ? MySqlGrants.read(connection) : MySqlGrants.of(connection, account(definer));
         } catch (SQLException e) {
             if (e.getErrorCode() == NO_SUCH_ACCOUNT) {

@@ -1,13 +1,13 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.schema.Column;
-import dev.fencing.schema.DataType;
-import dev.fencing.schema.Schema;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.schema.Column;
+import dev.fencing.sql.schema.DataType;
+import dev.fencing.sql.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardTrigger;
+import dev.fencing.database.guards.GuardTrigger;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Locale;
@@ -10,13 +10,13 @@ import java.util.Optional;
 
 /**
  * The fallback for databases other than PostgreSQL, MySQL, MariaDB and H2. It reads no triggers, routines or views; the
- * tables are still read, by {@link TableReader}.
+ * tables are still read, by {@link LiveTableReader}.
  */
 record GenericJdbcCatalogue(String product) implements Catalogue {
 
     @Override
     public Dialect dialect() {
-        return Dialects.named(
+        return DialectNames.named(
                 switch (product.toLowerCase(Locale.ROOT)) {
                     case "oracle" -> "oracle";
                     case "microsoft sql server" -> "sqlserver";
@@ -26,7 +26,7 @@ record GenericJdbcCatalogue(String product) implements Catalogue {
     }
 
     @Override
-    public List<Definition> definitions(Connection connection) {
+    public List<LiveDefinition> definitions(Connection connection) {
         return List.of();
     }
 

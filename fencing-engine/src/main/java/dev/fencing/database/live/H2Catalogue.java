@@ -1,8 +1,8 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardTrigger;
+import dev.fencing.database.guards.GuardTrigger;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -45,17 +45,17 @@ final class H2Catalogue implements Catalogue {
 
     @Override
     public Dialect dialect() {
-        return Dialects.named("h2");
+        return DialectNames.named("h2");
     }
 
     @Override
-    public List<Definition> definitions(Connection connection) throws SQLException {
-        return Query.definitions(connection, "view", VIEWS);
+    public List<LiveDefinition> definitions(Connection connection) throws SQLException {
+        return CatalogueQuery.definitions(connection, "view", VIEWS);
     }
 
     @Override
     public List<String> unread(Connection connection) throws SQLException {
-        return Query.texts(connection, JAVA_OBJECTS).stream()
+        return CatalogueQuery.texts(connection, JAVA_OBJECTS).stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .distinct()
                 .sorted()
@@ -66,7 +66,7 @@ final class H2Catalogue implements Catalogue {
     @Override
     public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
         try {
-            return Optional.of(Query.rows(
+            return Optional.of(CatalogueQuery.rows(
                     connection,
                     TABLE_TRIGGERS,
                     row -> new GuardTrigger(

@@ -1,11 +1,11 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.GuardTrigger;
-import dev.fencing.guard.GuardVersion;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.database.guards.GuardTrigger;
+import dev.fencing.database.guards.GuardVersion;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

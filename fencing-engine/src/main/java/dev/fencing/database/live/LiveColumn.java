@@ -1,4 +1,4 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
 import java.util.Locale;
 import java.util.regex.Matcher;

@@ -1,4 +1,4 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
 /**
  * A database object, with the SQL statement that creates it.
@@ -6,7 +6,7 @@ package dev.fencing.database;
  * @param kind the type of object, such as {@code table}, {@code trigger} or {@code routine}
  * @param schema empty if the database has no schemas
  */
-record Definition(String kind, String schema, String name, String sql) {
+record LiveDefinition(String kind, String schema, String name, String sql) {
 
     /**
      * Returns the made-up file path under which reports show this object, such as

@@ -1,11 +1,11 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardVersion;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.ModeTable;
-import dev.fencing.guard.ObservedWrites;
-import dev.fencing.table.TableName;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardVersion;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.guards.ModeTable;
+import dev.fencing.database.guards.ObservedWrites;
+import dev.fencing.sql.tables.TableName;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -73,7 +73,7 @@ public record LiveGuards(TableName table, GuardMode mode, Optional<List<Writes>>
         if (mode.equals(Optional.of(GuardMode.OBSERVE))) {
             String name = schema + ObservedWrites.TABLE;
             try {
-                records = Optional.of(Query.rows(
+                records = Optional.of(CatalogueQuery.rows(
                         connection,
                         RECORDS.formatted(name),
                         row -> writes(row, catalogue.recordedUnit()),
@@ -93,7 +93,7 @@ public record LiveGuards(TableName table, GuardMode mode, Optional<List<Writes>>
             Connection connection, String modes, GuardedTable declared, Consumer<String> problem) throws SQLException {
         List<String> rows = List.of();
         try {
-            rows = Query.texts(
+            rows = CatalogueQuery.texts(
                     connection,
                     "SELECT mode FROM " + modes + " WHERE table_name = ?",
                     declared.name().name());

@@ -1,4 +1,4 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
 import java.util.List;
 

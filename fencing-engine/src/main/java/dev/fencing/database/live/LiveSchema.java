@@ -1,13 +1,13 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardVersion;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
+import dev.fencing.database.guards.GuardVersion;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.Declarations;
+import dev.fencing.sql.tables.Declarations;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -36,8 +36,8 @@ public final class LiveSchema {
 
     private LiveSchema(Connection connection, Declarations declarations) throws SQLException {
         Catalogue catalogue = Catalogue.of(connection);
-        TableReader reader = new TableReader(connection);
-        List<Definition> definitions = new ArrayList<>();
+        LiveTableReader reader = new LiveTableReader(connection);
+        List<LiveDefinition> definitions = new ArrayList<>();
         Set<String> schemas = new HashSet<>();
         for (GuardedTable declared : GuardedTable.of(declarations)) {
             List<LiveTable> found = reader.tables(declared);
@@ -85,10 +85,10 @@ public final class LiveSchema {
      * Returns the SQL of each definition by its report path. If several have the same path, as overloaded routines do,
      * the later paths are numbered: {@code f.sql}, {@code f-2.sql}.
      */
-    private static Map<String, String> texts(List<Definition> definitions) {
+    private static Map<String, String> texts(List<LiveDefinition> definitions) {
         Map<String, String> texts = new LinkedHashMap<>();
         Map<String, Integer> seen = new HashMap<>();
-        for (Definition definition : definitions) {
+        for (LiveDefinition definition : definitions) {
             int number = seen.merge(definition.path(), 1, Integer::sum);
             String path =
                     number == 1 ? definition.path() : definition.path().replaceFirst("[.]sql$", "-" + number + ".sql");

@@ -1,11 +1,11 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.TableName;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,14 +32,14 @@ record LiveTable(String schema, String name, String quote, List<LiveColumn> colu
         return columns.stream().filter(c -> c.hasName(columnName)).findFirst();
     }
 
-    Definition definition() {
+    LiveDefinition definition() {
         List<String> lines = new ArrayList<>();
         columns.forEach(column -> lines.add("    " + column.ddl(quote)));
         keys.forEach(key -> lines.add("    " + key.ddl(quote)));
         String schemaPrefix = schema.isEmpty() ? "" : LiveColumn.quoted(schema, quote) + ".";
         String sql = "CREATE TABLE " + schemaPrefix + LiveColumn.quoted(name, quote) + " (\n"
                 + String.join(",\n", lines) + "\n)";
-        return new Definition("table", schema, name, sql);
+        return new LiveDefinition("table", schema, name, sql);
     }
 
     /** Returns the offset at which a column is declared in the {@code CREATE TABLE} text of {@link #definition()}. */

@@ -1,7 +1,7 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.sql.tables.TableName;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the columns and foreign keys of declared tables from JDBC metadata. */
-final class TableReader {
+final class LiveTableReader {
 
     private static final Set<String> SYSTEM_SCHEMAS = Set.of("pg_catalog", "information_schema", "sys", "mysql");
 
@@ -28,7 +28,7 @@ final class TableReader {
     private final boolean hasSchemas;
     private final String quote;
 
-    TableReader(Connection connection) throws SQLException {
+    LiveTableReader(Connection connection) throws SQLException {
         this.connection = connection;
         this.metaData = connection.getMetaData();
         this.hasSchemas = metaData.supportsSchemasInTableDefinitions();
@@ -94,7 +94,7 @@ final class TableReader {
         try (ResultSet keys = metaData.getImportedKeys(table.catalog(), table.schema(), table.name())) {
             while (keys.next()) {
                 LiveKey key = key(keys);
-                read.merge(key.name(), key, TableReader::joined);
+                read.merge(key.name(), key, LiveTableReader::joined);
             }
         }
         return List.copyOf(read.values());

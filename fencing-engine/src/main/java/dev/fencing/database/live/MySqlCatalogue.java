@@ -1,12 +1,12 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardTrigger;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
+import dev.fencing.database.guards.GuardTrigger;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -72,18 +72,18 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
 
     @Override
     public Dialect dialect() {
-        return Dialects.named(dialectName);
+        return DialectNames.named(dialectName);
     }
 
     @Override
-    public List<Definition> definitions(Connection connection) throws SQLException {
-        List<Definition> all = new ArrayList<>();
-        all.addAll(Query.definitions(connection, "view", VIEWS));
-        for (Definition object : routinesAndEvents(connection)) {
+    public List<LiveDefinition> definitions(Connection connection) throws SQLException {
+        List<LiveDefinition> all = new ArrayList<>();
+        all.addAll(CatalogueQuery.definitions(connection, "view", VIEWS));
+        for (LiveDefinition object : routinesAndEvents(connection)) {
             showCreate(connection, object)
-                    .ifPresent(sql -> all.add(new Definition(object.kind(), object.schema(), object.name(), sql)));
+                    .ifPresent(sql -> all.add(new LiveDefinition(object.kind(), object.schema(), object.name(), sql)));
         }
-        all.addAll(Query.definitions(connection, "trigger", TRIGGERS));
+        all.addAll(CatalogueQuery.definitions(connection, "trigger", TRIGGERS));
         return all;
     }
 
@@ -93,8 +93,8 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
      */
     @Override
     public List<Finding> unreadableDefinitions(Connection connection, Set<String> schemas) throws SQLException {
-        String database =
-                Query.texts(connection, "SELECT COALESCE(DATABASE(), '')").get(0);
+        String database = CatalogueQuery.texts(connection, "SELECT COALESCE(DATABASE(), '')")
+                .get(0);
         List<Finding> unreadable = new ArrayList<>();
         schemas.stream()
                 .filter(schema -> !schema.equalsIgnoreCase(database))
@@ -123,7 +123,7 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
         if (!listsRoutines) {
             unreadable.add(unreadableDefinitions(database, "routines", remedy));
         }
-        for (Definition object : routinesAndEvents(connection)) {
+        for (LiveDefinition object : routinesAndEvents(connection)) {
             if (showCreate(connection, object).isEmpty()) {
                 unreadable.add(notVerified(object.path(), "the body of " + object.name(), remedy));
             }
@@ -145,10 +145,10 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
      * Lists the routines and enabled events without their DDL, which {@link #showCreate} fetches. In each result,
      * {@code sql} holds only the object's type, such as {@code PROCEDURE}.
      */
-    private static List<Definition> routinesAndEvents(Connection connection) throws SQLException {
-        List<Definition> objects = new ArrayList<>(Query.definitions(connection, "routine", ROUTINES));
+    private static List<LiveDefinition> routinesAndEvents(Connection connection) throws SQLException {
+        List<LiveDefinition> objects = new ArrayList<>(CatalogueQuery.definitions(connection, "routine", ROUTINES));
         try {
-            objects.addAll(Query.definitions(connection, "event", EVENTS));
+            objects.addAll(CatalogueQuery.definitions(connection, "event", EVENTS));
         } catch (SQLException e) {
             if (e.getErrorCode() != EVENTS_DISABLED) {
                 throw e;
@@ -158,7 +158,7 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
     }
 
     /** Returns the definition of a routine or event, or empty if the user may not see it. */
-    private static Optional<String> showCreate(Connection connection, Definition object) throws SQLException {
+    private static Optional<String> showCreate(Connection connection, LiveDefinition object) throws SQLException {
         String what = object.sql();
         String sql = "SHOW CREATE " + what + " " + LiveColumn.quoted(object.name(), "`");
         try (PreparedStatement statement = connection.prepareStatement(sql);
@@ -173,7 +173,7 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
 
     @Override
     public Optional<String> nonTransactionalEngine(Connection connection, LiveTable table) throws SQLException {
-        return Query.texts(connection, NON_TRANSACTIONAL_ENGINE, table.schema(), table.name()).stream()
+        return CatalogueQuery.texts(connection, NON_TRANSACTIONAL_ENGINE, table.schema(), table.name()).stream()
                 .findFirst();
     }
 
@@ -184,7 +184,7 @@ record MySqlCatalogue(String dialectName) implements Catalogue {
 
     @Override
     public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
-        List<GuardTrigger> triggers = Query.rows(
+        List<GuardTrigger> triggers = CatalogueQuery.rows(
                 connection,
                 TABLE_TRIGGERS,
                 row -> new GuardTrigger(

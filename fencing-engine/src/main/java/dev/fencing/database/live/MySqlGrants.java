@@ -1,4 +1,4 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -57,7 +57,7 @@ final class MySqlGrants {
 
     private static MySqlGrants read(Connection connection, String statement) throws SQLException {
         try {
-            return new MySqlGrants(Query.texts(connection, statement));
+            return new MySqlGrants(CatalogueQuery.texts(connection, statement));
         } catch (SQLException e) {
             if (e.getErrorCode() == SKIP_GRANT_TABLES) {
                 return new MySqlGrants(List.of("GRANT ALL PRIVILEGES ON *.* TO everyone"));

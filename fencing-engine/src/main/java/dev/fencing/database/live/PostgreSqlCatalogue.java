@@ -1,8 +1,8 @@
-package dev.fencing.database;
+package dev.fencing.database.live;
 
-import dev.fencing.guard.GuardTrigger;
+import dev.fencing.database.guards.GuardTrigger;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -102,30 +102,30 @@ final class PostgreSqlCatalogue implements Catalogue {
 
     @Override
     public Dialect dialect() {
-        return Dialects.named("postgresql");
+        return DialectNames.named("postgresql");
     }
 
     @Override
-    public List<Definition> definitions(Connection connection) throws SQLException {
-        List<Definition> all = new ArrayList<>();
-        all.addAll(Query.definitions(connection, "child", CHILDREN));
-        all.addAll(Query.definitions(connection, "view", VIEWS));
-        all.addAll(Query.definitions(connection, "routine", ROUTINES));
-        all.addAll(Query.definitions(connection, "trigger", TRIGGERS));
-        all.addAll(Query.definitions(connection, "rule", RULES));
+    public List<LiveDefinition> definitions(Connection connection) throws SQLException {
+        List<LiveDefinition> all = new ArrayList<>();
+        all.addAll(CatalogueQuery.definitions(connection, "child", CHILDREN));
+        all.addAll(CatalogueQuery.definitions(connection, "view", VIEWS));
+        all.addAll(CatalogueQuery.definitions(connection, "routine", ROUTINES));
+        all.addAll(CatalogueQuery.definitions(connection, "trigger", TRIGGERS));
+        all.addAll(CatalogueQuery.definitions(connection, "rule", RULES));
         return all;
     }
 
     @Override
     public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
-        return Optional.of(
-                Query.rows(connection, TABLE_TRIGGERS, PostgreSqlCatalogue::trigger, table.schema(), table.name()));
+        return Optional.of(CatalogueQuery.rows(
+                connection, TABLE_TRIGGERS, PostgreSqlCatalogue::trigger, table.schema(), table.name()));
     }
 
     /** The records are created with the guard's function, which may be earlier on the search path than the table. */
     @Override
     public String recordsSchema(Connection connection, LiveTable table) throws SQLException {
-        return Query.texts(connection, GUARD_SCHEMA, table.schema(), table.name()).stream()
+        return CatalogueQuery.texts(connection, GUARD_SCHEMA, table.schema(), table.name()).stream()
                 .findFirst()
                 .orElse(table.schema());
     }

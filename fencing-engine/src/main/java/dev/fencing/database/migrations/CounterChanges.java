@@ -1,7 +1,7 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
-import dev.fencing.input.file.Step;
-import dev.fencing.table.TableName;
+import dev.fencing.input.file.MigrationStep;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,7 +28,8 @@ public record CounterChanges(String sql, List<String> created) {
             """;
 
     /** @param stored a query for the greatest epoch of each table */
-    static CounterChanges of(String dialect, List<String> counters, List<String> stored, List<List<Step>> histories) {
+    static CounterChanges of(
+            String dialect, List<String> counters, List<String> stored, List<List<MigrationStep>> histories) {
         List<String> missing =
                 counters.stream().filter(name -> !isCreated(name, histories)).toList();
         String newest = stored.stream()
@@ -60,12 +61,12 @@ public record CounterChanges(String sql, List<String> created) {
     }
 
     /** Whether a migration creates a sequence or table with this name, in any schema. */
-    public static boolean isCreated(String counter, List<List<Step>> histories) {
+    public static boolean isCreated(String counter, List<List<MigrationStep>> histories) {
         String name = TableName.parse(counter).orElseThrow().name();
         Pattern create = Pattern.compile(
                 "(?im)^(?:(?!--).)*?\\bCREATE\\s+(?:SEQUENCE|TABLE)\\s+(?:IF\\s+NOT\\s+EXISTS\\s+)?(?:[^\\s.]++\\.)?[\"`]?"
                         + Pattern.quote(name) + "(?![\\w.])");
-        return Step.textsOf(histories)
+        return MigrationStep.textsOf(histories)
                 .anyMatch(text -> create.matcher(text.text().text()).find());
     }
 }

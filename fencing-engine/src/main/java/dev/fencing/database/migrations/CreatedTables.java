@@ -1,11 +1,11 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
-import dev.fencing.input.file.Step;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.Table;
-import dev.fencing.table.TableName;
-import dev.fencing.table.TableOptions;
+import dev.fencing.input.file.MigrationStep;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sqlrules.check.SqlRules;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 public record CreatedTables(List<Schema> schemas) {
 
     /** Parses the migrations that concern these tables. */
-    public static CreatedTables in(List<List<Step>> histories, List<TableName> tables) {
+    public static CreatedTables in(List<List<MigrationStep>> histories, List<TableName> tables) {
         String names = tables.stream()
                 .map(table -> '"' + table.name() + '"')
                 .distinct()
                 .collect(Collectors.joining(","));
-        SqlChecker checker = new SqlChecker(TableOptions.parse(names, ""));
+        SqlRules checker = new SqlRules(TableOptions.parse(names, ""));
         return new CreatedTables(histories.stream()
                 .map(history -> checker.schemaAfter(
-                        history.stream().map(Step::migration).toList()))
+                        history.stream().map(MigrationStep::migration).toList()))
                 .toList());
     }
 

@@ -1,13 +1,13 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
 import dev.fencing.input.config.Setting;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
-import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;
 import dev.fencing.input.flyway.FlywayLayout.Folders;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Collection;
@@ -75,7 +75,7 @@ public final class FlywayTarget implements MigrationTarget {
                             .findFirst()
                             .orElseGet(() -> resolve(each.name().replace(FlywayLayout.VENDOR, ""), project)))));
         }
-        Map<String, Step> steps = new HashMap<>();
+        Map<String, MigrationStep> steps = new HashMap<>();
         layout.histories()
                 .forEach(history ->
                         history.forEach(step -> step.texts().forEach(text -> steps.put(text.path(), step))));
@@ -108,17 +108,17 @@ public final class FlywayTarget implements MigrationTarget {
     }
 
     @Override
-    public List<List<Step>> histories() {
+    public List<List<MigrationStep>> histories() {
         return layout.histories();
     }
 
     @Override
-    public Plan plan(List<Changes> changes, LocalDateTime now) {
+    public Plan plan(List<PendingChanges> changes, LocalDateTime now) {
         Map<String, Path> folders = new LinkedHashMap<>();
         changes.forEach(each -> folders.put(each.dialect(), folderFor(each.dialect(), changes.size() == 1)));
         String name = layout.fileName().apply(nextVersion(folders.values(), now), "fencing");
         Map<Path, String> files = new LinkedHashMap<>();
-        for (Changes each : changes) {
+        for (PendingChanges each : changes) {
             if (!each.isEmpty()) {
                 files.put(Objects.requireNonNull(folders.get(each.dialect())).resolve(name), each.asScript());
             }

@@ -1,15 +1,15 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardState;
-import dev.fencing.guard.GuardVersion;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.ModeTable;
-import dev.fencing.guard.ScriptedGuard;
-import dev.fencing.input.file.Step;
-import dev.fencing.table.TableName;
-import dev.fencing.table.TableOptions;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardState;
+import dev.fencing.database.guards.GuardVersion;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.guards.ModeTable;
+import dev.fencing.database.guards.ScriptedGuard;
+import dev.fencing.input.file.MigrationStep;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.TableOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -64,7 +64,7 @@ public record GuardChanges(
             List<GuardedTable> declared,
             ModeChoice modes,
             Predicate<TableName> isGone,
-            List<List<Step>> histories) {
+            List<List<MigrationStep>> histories) {
         GuardDialect generator = GuardDialect.named(dialect);
         List<GuardState> states = after(histories).toList();
         StringBuilder rows = new StringBuilder();
@@ -175,9 +175,10 @@ public record GuardChanges(
     }
 
     /** Returns the guards that each history leaves. */
-    public static Stream<GuardState> after(List<List<Step>> histories) {
+    public static Stream<GuardState> after(List<List<MigrationStep>> histories) {
         return histories.stream()
-                .map(history -> GuardState.after(Step.textsOf(List.of(history)).toList()));
+                .map(history ->
+                        GuardState.after(MigrationStep.textsOf(List.of(history)).toList()));
     }
 
     /** Guards that name no schema may be on a namesake of a table whose {@code CREATE TABLE} names one. */

@@ -1,7 +1,7 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
-import dev.fencing.input.file.Step;
-import dev.fencing.table.TableName;
+import dev.fencing.input.file.MigrationStep;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,7 +17,7 @@ public record LeaseChanges(String table, String index, List<String> summary) {
 
     static final LeaseChanges NONE = new LeaseChanges("", "", List.of());
 
-    static LeaseChanges of(String dialect, String name, List<List<Step>> histories) {
+    static LeaseChanges of(String dialect, String name, List<List<MigrationStep>> histories) {
         TableName lease = TableName.parse(name).orElseThrow();
         String index = "\n" + LeaseTable.createIndex(name, dialect) + ";\n";
         if (!CreatedTables.in(histories, List.of(lease)).has(lease)) {
@@ -28,7 +28,7 @@ public record LeaseChanges(String table, String index, List<String> summary) {
         }
         Pattern indexName = Pattern.compile(
                 LeaseTable.unquoted(LeaseTable.indexName(name)), Pattern.LITERAL | Pattern.CASE_INSENSITIVE);
-        boolean isIndexed = Step.textsOf(histories)
+        boolean isIndexed = MigrationStep.textsOf(histories)
                 .anyMatch(text -> indexName.matcher(text.text().text()).find());
         return isIndexed ? NONE : new LeaseChanges("", index, List.of("adds an index to " + name));
     }

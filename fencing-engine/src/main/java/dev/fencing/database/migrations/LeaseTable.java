@@ -1,4 +1,4 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
 import dev.fencing.input.config.Setting;
 import java.util.Optional;

@@ -1,8 +1,8 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
-import dev.fencing.guard.GuardDialect;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;
 import dev.fencing.input.liquibase.RootChangelog;
 import dev.fencing.input.liquibase.RootChangelog.Include;
@@ -88,7 +88,7 @@ public final class LiquibaseTarget implements MigrationTarget {
     }
 
     @Override
-    public List<List<Step>> histories() {
+    public List<List<MigrationStep>> histories() {
         return master.histories().stream()
                 .map(history -> Stream.concat(
                                 history.stream(), pending.stream().flatMap(each -> each.histories().get(0).stream()))
@@ -97,11 +97,11 @@ public final class LiquibaseTarget implements MigrationTarget {
     }
 
     @Override
-    public Plan plan(List<Changes> changes, LocalDateTime now) {
+    public Plan plan(List<PendingChanges> changes, LocalDateTime now) {
         List<Path> toInclude =
                 new ArrayList<>(pending.stream().map(each -> each.file().file()).toList());
         Map<Path, String> files = new LinkedHashMap<>();
-        if (!changes.stream().allMatch(Changes::isEmpty)) {
+        if (!changes.stream().allMatch(PendingChanges::isEmpty)) {
             Optional<Include> scanning = master.includes().stream()
                     .reduce((one, next) -> next)
                     .filter(last -> master.endsWithInclude()
@@ -166,10 +166,10 @@ public final class LiquibaseTarget implements MigrationTarget {
     }
 
     /** The number in the ids keeps them unique when the changeSets of several runs are moved into one file. */
-    private String text(List<Changes> changes) {
+    private String text(List<PendingChanges> changes) {
         int number = histories().get(0).size() + 1;
         StringBuilder text = new StringBuilder(FIRST_LINES + oldChangeSets(number));
-        for (Changes each : changes) {
+        for (PendingChanges each : changes) {
             String changeSet =
                     "\n--changeset fencing:" + number + "-%s-" + each.dialect() + " dbms:" + each.dialect() + " %s\n";
             // The drivers of PostgreSQL and H2 split statements themselves, and know where a body ends.

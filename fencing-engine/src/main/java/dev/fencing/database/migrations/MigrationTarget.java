@@ -1,6 +1,6 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -38,8 +38,8 @@ public sealed interface MigrationTarget permits FlywayTarget, LiquibaseTarget, P
     boolean isConfigured();
 
     /** Returns the existing migrations, including generated ones that the tool does not find yet. */
-    List<List<Step>> histories();
+    List<List<MigrationStep>> histories();
 
     /** Places the changes, of which there is one entry for each database, even if it is empty. */
-    Plan plan(List<Changes> changes, LocalDateTime now);
+    Plan plan(List<PendingChanges> changes, LocalDateTime now);
 }

@@ -1,7 +1,7 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
-import dev.fencing.guard.GuardMode;
-import dev.fencing.table.TableName;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
 import java.math.BigInteger;
 import java.time.LocalDateTime;

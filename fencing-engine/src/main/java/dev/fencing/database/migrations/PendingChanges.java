@@ -1,10 +1,10 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.LockWait;
-import dev.fencing.input.file.Step;
-import dev.fencing.table.TableName;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.guards.LockWait;
+import dev.fencing.input.file.MigrationStep;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param altered the tables that get a column
  * @param summary a phrase for each change
  */
-public record Changes(
+public record PendingChanges(
         String dialect,
         LeaseChanges lease,
         CounterChanges counters,
@@ -39,7 +39,7 @@ public record Changes(
      * @param needsLeases whether a missing lease table is to be created
      * @param histories the alternative sequences of migrations; what one of them does counts as done
      */
-    public static Changes of(
+    public static PendingChanges of(
             String dialect,
             List<GuardedTable> declared,
             ModeChoice modes,
@@ -47,10 +47,11 @@ public record Changes(
             String leaseTable,
             boolean needsLeases,
             List<String> counterNames,
-            List<List<Step>> histories) {
+            List<List<MigrationStep>> histories) {
         GuardDialect generator = GuardDialect.named(dialect);
-        List<List<Step>> own =
-                histories.stream().map(history -> Step.on(dialect, history)).toList();
+        List<List<MigrationStep>> own = histories.stream()
+                .map(history -> MigrationStep.on(dialect, history))
+                .toList();
         List<String> summary = new ArrayList<>();
         LeaseChanges missing = LeaseChanges.of(dialect, leaseTable, own);
         boolean hasLeases = needsLeases || missing.table().isEmpty();
@@ -87,18 +88,20 @@ public record Changes(
         }
         GuardChanges guards = GuardChanges.of(dialect, declared, modes, isGone, own);
         summary.addAll(guards.summary());
-        return new Changes(
+        return new PendingChanges(
                 dialect, lease, counters, tables.toString(), List.copyOf(altered), guards, List.copyOf(summary));
     }
 
     /**
      * Drops the guards of the tables that are gone, and leaves everything that an instance with Fencing still needs.
      */
-    public static Changes removal(String dialect, Predicate<TableName> isGone, List<List<Step>> histories) {
-        List<List<Step>> own =
-                histories.stream().map(history -> Step.on(dialect, history)).toList();
+    public static PendingChanges removal(
+            String dialect, Predicate<TableName> isGone, List<List<MigrationStep>> histories) {
+        List<List<MigrationStep>> own = histories.stream()
+                .map(history -> MigrationStep.on(dialect, history))
+                .toList();
         GuardChanges guards = GuardChanges.of(dialect, List.of(), ModeChoice.NONE, isGone, own);
-        return new Changes(
+        return new PendingChanges(
                 dialect,
                 LeaseChanges.NONE,
                 CounterChanges.of(dialect, List.of(), List.of(), own),

@@ -1,11 +1,11 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.ModeTable;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.database.guards.ModeTable;
+import dev.fencing.database.migrations.GuardChanges.Transition;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
-import dev.fencing.input.file.Step;
-import dev.fencing.migration.GuardChanges.Transition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -55,15 +55,15 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
     }
 
     @Override
-    public List<List<Step>> histories() {
+    public List<List<MigrationStep>> histories() {
         return List.of();
     }
 
     @Override
-    public Plan plan(List<Changes> changes, LocalDateTime now) {
+    public Plan plan(List<PendingChanges> changes, LocalDateTime now) {
         Map<Path, String> files = new LinkedHashMap<>();
         List<String> steps = new ArrayList<>();
-        for (Changes each : changes) {
+        for (PendingChanges each : changes) {
             // Each mode has its own script, so that running the other one switches the guards.
             String stem = each.dialect()
                     + each.guards().requested().map(mode -> "-" + mode.id()).orElse("");
@@ -85,7 +85,7 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
     }
 
     /** The script replaces the triggers, which can fail requests. H2 runs it at startup. */
-    private static String switchInstead(Changes changes) {
+    private static String switchInstead(PendingChanges changes) {
         return changes.guards()
                 .requested()
                 .filter(mode -> !changes.dialect().equals("h2"))
@@ -102,7 +102,7 @@ public record PlainScriptTarget(Path path) implements MigrationTarget {
     }
 
     /** A script that moves a counter should not run at each start, beside other instances. */
-    private static String withoutGuards(String script, Changes changes) {
+    private static String withoutGuards(String script, PendingChanges changes) {
         boolean suitsStartup =
                 changes.counters().created().isEmpty() || changes.dialect().equals("h2");
         return "Run " + script + " with the database's own client."

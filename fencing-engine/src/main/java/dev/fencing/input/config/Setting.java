@@ -2,7 +2,7 @@ package dev.fencing.input.config;
 
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
-import dev.fencing.text.BootValues;
+import dev.fencing.java.values.strings.BootValues;
 import java.util.List;
 import java.util.stream.Stream;
 

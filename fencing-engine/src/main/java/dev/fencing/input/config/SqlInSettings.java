@@ -4,7 +4,7 @@ import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.syntax.lex.Lexer;
 
 /** SQL that is itself the value of a setting, as Flyway's {@code initSql} is. */
 public final class SqlInSettings {

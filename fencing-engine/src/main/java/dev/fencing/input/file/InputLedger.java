@@ -2,12 +2,12 @@ package dev.fencing.input.file;
 
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.XmlEntities;
-import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
-import dev.fencing.xml.SyntaxException;
-import dev.fencing.xml.XmlComments;
-import dev.fencing.xml.XmlFile;
-import dev.fencing.xml.XmlNode;
+import dev.fencing.sql.xml.SyntaxException;
+import dev.fencing.sql.xml.XmlComments;
+import dev.fencing.sql.xml.XmlFile;
+import dev.fencing.sql.xml.XmlNode;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;

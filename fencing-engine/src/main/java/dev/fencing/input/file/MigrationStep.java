@@ -1,6 +1,6 @@
 package dev.fencing.input.file;
 
-import dev.fencing.rule.Migration;
+import dev.fencing.finding.Migration;
 import dev.fencing.sql.SqlSource;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param transactional whether its tool runs it in a transaction
  * @param overtaking present if it can have run before migrations that a fresh database runs first
  */
-public record Step(
+public record MigrationStep(
         String name,
         List<SqlSource> texts,
         List<SqlSource> undoing,
@@ -41,7 +41,7 @@ public record Step(
      */
     public record Overtaking(boolean known, String reason, String remedy) {}
 
-    public Step {
+    public MigrationStep {
         texts = List.copyOf(texts);
         undoing = List.copyOf(undoing);
         javaFiles = List.copyOf(javaFiles);
@@ -52,8 +52,8 @@ public record Step(
         return name.contains("::");
     }
 
-    public Step with(Overtaking other) {
-        return new Step(name, texts, undoing, timing, javaFiles, databases, transactional, Optional.of(other));
+    public MigrationStep with(Overtaking other) {
+        return new MigrationStep(name, texts, undoing, timing, javaFiles, databases, transactional, Optional.of(other));
     }
 
     public Migration migration() {
@@ -64,12 +64,12 @@ public record Step(
      * Returns the migrations in {@code history} that run on a database of this dialect. It omits those limited to other
      * databases, for example by Liquibase's {@code dbms="oracle"}.
      */
-    public static List<Step> on(String dialect, List<Step> history) {
+    public static List<MigrationStep> on(String dialect, List<MigrationStep> history) {
         return history.stream().filter(step -> step.runsOn(dialect)).toList();
     }
 
     /** Returns the SQL of all migrations in some histories, in their order. */
-    public static Stream<SqlSource> textsOf(List<List<Step>> histories) {
+    public static Stream<SqlSource> textsOf(List<List<MigrationStep>> histories) {
         return histories.stream().flatMap(List::stream).flatMap(step -> step.texts().stream());
     }
 
@@ -86,10 +86,11 @@ public record Step(
      * Removes duplicates from a list of migration sequences. Most Spring profiles run the same migrations with the same
      * SQL, which needs to be checked only once.
      */
-    public static List<List<Step>> distinct(List<List<Step>> histories) {
+    public static List<List<MigrationStep>> distinct(List<List<MigrationStep>> histories) {
         Set<List<Key>> seen = new HashSet<>();
         return histories.stream()
-                .filter(history -> seen.add(history.stream().map(Step::key).toList()))
+                .filter(history ->
+                        seen.add(history.stream().map(MigrationStep::key).toList()))
                 .toList();
     }
 

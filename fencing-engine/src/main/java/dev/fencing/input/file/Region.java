@@ -2,8 +2,8 @@ package dev.fencing.input.file;
 
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sqlrules.check.UnreadPart;
 
 /**
  * A range of characters in a file, at which a finding can be reported.

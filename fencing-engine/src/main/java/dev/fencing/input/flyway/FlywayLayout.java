@@ -6,8 +6,8 @@ import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
-import dev.fencing.input.file.Step;
-import dev.fencing.text.BootValues;
+import dev.fencing.input.file.MigrationStep;
+import dev.fencing.java.values.strings.BootValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 public record FlywayLayout(
         Map<Path, String> versions,
         Supplier<List<String>> testVersions,
-        List<List<Step>> histories,
+        List<List<MigrationStep>> histories,
         List<Folders> locations,
         List<Setting> settings,
         Optional<String> baselineVersion,
@@ -66,7 +66,7 @@ public record FlywayLayout(
             FlywayConfig naming,
             Collection<FlywayConfig> configs,
             Map<Path, String> versions,
-            List<List<Step>> histories,
+            List<List<MigrationStep>> histories,
             InputLedger ledger) {
         List<Setting> settings = configs.stream()
                 .flatMap(config -> config.settings().option("locations").stream())

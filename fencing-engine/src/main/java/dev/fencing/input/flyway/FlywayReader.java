@@ -1,21 +1,21 @@
 package dev.fencing.input.flyway;
 
+import dev.fencing.finding.Migration;
 import dev.fencing.input.config.ConfiguredLocations;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayHistories.MigrationFile;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.PropertiesFile;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.script.CodeStrings;
-import dev.fencing.rule.Migration;
+import dev.fencing.java.values.strings.BootValues;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.BootValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class FlywayReader {
     private static final FlywayConfig JAVA_NAMING =
             new FlywayConfig(Settings.of("flyway", List.of()).get(0));
 
-    private static final Step.Overtaking REPEATABLE_RUNS_LAST = new Step.Overtaking(
+    private static final MigrationStep.Overtaking REPEATABLE_RUNS_LAST = new MigrationStep.Overtaking(
             false,
             "A repeatable migration starts the protection, so an existing database runs new versions afterwards.",
             "If every database ran this migration before, add this finding to the baseline. Otherwise start the"
@@ -116,7 +116,7 @@ public final class FlywayReader {
     }
 
     /** Picks the Flyway migrations from these SQL and Java files, and returns each sequence in which they may run. */
-    public List<List<Step>> histories(List<TextFile> all) {
+    public List<List<MigrationStep>> histories(List<TextFile> all) {
         List<TextFile> sources = all.stream().filter(FlywayReader::isJava).toList();
         FlywayInJava java = new FlywayInJava(sources);
         Set<Path> configured = new HashSet<>(configuredFiles());
@@ -131,14 +131,14 @@ public final class FlywayReader {
                 .filter(file -> locations.keySet().stream()
                         .anyMatch(config -> name(config, file).isPresent()))
                 .toList();
-        List<List<Step>> histories = new ArrayList<>();
+        List<List<MigrationStep>> histories = new ArrayList<>();
         FlywayInstances.of(files, locations, java)
                 .forEach((config, groups) ->
                         groups.forEach(group -> histories.addAll(histories(config, group.stream()))));
-        return Step.distinct(histories);
+        return MigrationStep.distinct(histories);
     }
 
-    private List<List<Step>> histories(FlywayConfig config, Stream<TextFile> files) {
+    private List<List<MigrationStep>> histories(FlywayConfig config, Stream<TextFile> files) {
         List<MigrationFile> named = files.flatMap(
                         file -> name(config, file).map(name -> new MigrationFile(file, name)).stream())
                 .toList();
@@ -148,7 +148,7 @@ public final class FlywayReader {
     }
 
     /** Returns where the versioned migrations among these files are kept and how they are named. */
-    public FlywayLayout layout(List<TextFile> files, List<List<Step>> histories) {
+    public FlywayLayout layout(List<TextFile> files, List<List<MigrationStep>> histories) {
         Map<Path, String> versions = new TreeMap<>();
         FlywayConfig naming = locations.keySet().iterator().next();
         for (FlywayConfig config : locations.keySet()) {
@@ -206,7 +206,7 @@ public final class FlywayReader {
                 : config.stem(file.name()).flatMap(config::name);
     }
 
-    private Step step(FlywayConfig config, FlywayHistories.Run run) {
+    private MigrationStep step(FlywayConfig config, FlywayHistories.Run run) {
         Optional<TextFile> java = run.file().filter(FlywayReader::isJava);
         boolean repeatable = run.file()
                 .flatMap(file -> name(config, file))
@@ -225,7 +225,7 @@ public final class FlywayReader {
                 .or(() -> config.settings().value("executeInTransaction"))
                 .filter(BootValues::isFalse)
                 .isEmpty();
-        return new Step(
+        return new MigrationStep(
                 run.file().map(TextFile::name).orElse("undo"),
                 texts,
                 undoing,

@@ -1,8 +1,8 @@
 package dev.fencing.input.format;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.xml.XmlComments;
-import dev.fencing.xml.XmlNode;
+import dev.fencing.sql.xml.XmlComments;
+import dev.fencing.sql.xml.XmlNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

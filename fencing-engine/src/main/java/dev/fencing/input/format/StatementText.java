@@ -1,9 +1,9 @@
 package dev.fencing.input.format;
 
-import dev.fencing.rule.classify.Sentences;
 import dev.fencing.sql.PrefixedPattern;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Verbs;
+import dev.fencing.sqlrules.classify.Sentences;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

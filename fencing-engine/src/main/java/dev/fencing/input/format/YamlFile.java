@@ -1,7 +1,7 @@
 package dev.fencing.input.format;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.xml.SyntaxException;
+import dev.fencing.sql.xml.SyntaxException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

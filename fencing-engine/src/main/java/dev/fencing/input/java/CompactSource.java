@@ -1,7 +1,7 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import com.github.javaparser.ast.CompilationUnit;
 import com.github.javaparser.ast.ImportDeclaration;
@@ -21,18 +21,18 @@ import com.github.javaparser.ast.body.VariableDeclarator;
 import com.github.javaparser.ast.expr.ObjectCreationExpr;
 import com.github.javaparser.ast.stmt.BlockStmt;
 import com.github.javaparser.ast.type.Type;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.TypeDeclaration.Kind;
-import dev.fencing.code.tree.TypeParameter;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.TypeDeclaration.Kind;
+import dev.fencing.java.syntax.tree.TypeParameter;
+import dev.fencing.java.syntax.tree.WrittenType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -144,8 +144,8 @@ final class DeclarationNodes {
         Optional<TypeDeclaration> body = constant.getClassBody().isEmpty()
                 ? Optional.empty()
                 : Optional.of(anonymous(span, List.of(), constant.getClassBody()));
-        Expression made =
-                new Expression.New(span, type, statements.expressions(constant.getArguments()), body, Facts.NONE);
+        Expression made = new Expression.New(
+                span, type, statements.expressions(constant.getArguments()), body, CompilerFacts.NONE);
         return new Field(
                 span,
                 type,

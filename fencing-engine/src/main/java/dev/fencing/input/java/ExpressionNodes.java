@@ -1,4 +1,4 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.expr.AnnotationExpr;
@@ -31,14 +31,14 @@ import com.github.javaparser.ast.expr.TypePatternExpr;
 import com.github.javaparser.ast.expr.UnaryExpr;
 import com.github.javaparser.ast.stmt.ExpressionStmt;
 import com.github.javaparser.ast.type.Type;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.strings.JavaLiteral;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.JavaLiteral;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -102,11 +102,12 @@ final class ExpressionNodes {
         } else if (node instanceof LiteralExpr) {
             return new Expression.Value(span, offsets.source().substring(span.start(), span.end()));
         } else if (node instanceof NameExpr name) {
-            return new Expression.Name(span, name.getNameAsString(), Facts.NONE);
+            return new Expression.Name(span, name.getNameAsString(), CompilerFacts.NONE);
         } else if (node instanceof ThisExpr || node instanceof SuperExpr) {
-            return new Expression.Name(span, node instanceof ThisExpr ? "this" : "super", Facts.NONE);
+            return new Expression.Name(span, node instanceof ThisExpr ? "this" : "super", CompilerFacts.NONE);
         } else if (node instanceof FieldAccessExpr select) {
-            return new Expression.Select(span, expression(select.getScope()), select.getNameAsString(), Facts.NONE);
+            return new Expression.Select(
+                    span, expression(select.getScope()), select.getNameAsString(), CompilerFacts.NONE);
         } else if (node instanceof TypeExpr type) {
             return typeName(type, span);
         } else if (node instanceof ClassExpr literal) {
@@ -138,7 +139,11 @@ final class ExpressionNodes {
             return lambda(lambda, span);
         } else if (node instanceof MethodReferenceExpr reference) {
             return new Expression.Reference(
-                    span, expression(reference.getScope()), reference.getIdentifier(), Facts.NONE, Optional.empty());
+                    span,
+                    expression(reference.getScope()),
+                    reference.getIdentifier(),
+                    CompilerFacts.NONE,
+                    Optional.empty());
         } else if (node instanceof AssignExpr assignment) {
             return new Expression.Assignment(
                     span,
@@ -172,8 +177,8 @@ final class ExpressionNodes {
         Expression made = null;
         for (String part : List.of(DOT.split(StatementNodes.written(type.getType()), -1))) {
             made = made == null
-                    ? new Expression.Name(span, part, Facts.NONE)
-                    : new Expression.Select(span, made, part, Facts.NONE);
+                    ? new Expression.Name(span, part, CompilerFacts.NONE)
+                    : new Expression.Select(span, made, part, CompilerFacts.NONE);
         }
         return java.util.Objects.requireNonNull(made);
     }
@@ -202,7 +207,7 @@ final class ExpressionNodes {
                     receiver,
                     call.getNameAsString(),
                     expressions(call.getArguments()),
-                    Facts.NONE));
+                    CompilerFacts.NONE));
         }
         return receiver.orElseThrow();
     }
@@ -215,7 +220,7 @@ final class ExpressionNodes {
                 StatementNodes.written(made.getType()),
                 expressions(made.getArguments()),
                 body,
-                Facts.NONE,
+                CompilerFacts.NONE,
                 made.getScope().map(this::expression));
     }
 
@@ -229,7 +234,7 @@ final class ExpressionNodes {
         operands.push(at);
         List<Expression> read = expressions(new ArrayList<>(operands));
         return last.getOperator() == BinaryExpr.Operator.PLUS
-                ? new Expression.Concatenation(span, read, Facts.NONE)
+                ? new Expression.Concatenation(span, read, CompilerFacts.NONE)
                 : new Expression.Operation(span, last.getOperator().asString(), read);
     }
 

@@ -1,8 +1,8 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ModuleGraph;
-import dev.fencing.code.tree.SourceFile;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ModuleGraph;
+import dev.fencing.java.syntax.tree.SourceFile;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;

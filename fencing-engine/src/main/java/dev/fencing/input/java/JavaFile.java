@@ -1,6 +1,6 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.code.models.generated.GeneratedRepositories;
+import dev.fencing.java.flow.models.generated.GeneratedRepositories;
 
 /**
  * A Java source file.

@@ -1,58 +1,58 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.code.Module;
-import dev.fencing.code.ProjectChecker;
-import dev.fencing.code.Surroundings;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.Focus;
-import dev.fencing.code.checks.assumed.Trial;
-import dev.fencing.code.checks.guards.MarkedSessions;
-import dev.fencing.code.checks.jobs.JobEffects;
-import dev.fencing.code.checks.jobs.UnleasedJobs;
-import dev.fencing.code.counters.CounterCheck;
-import dev.fencing.code.counters.SharedCounters;
-import dev.fencing.code.declarations.AbsentTables;
-import dev.fencing.code.declarations.FencedWriteTables;
-import dev.fencing.code.declarations.MappedTables;
-import dev.fencing.code.declarations.TableDeclarations;
-import dev.fencing.code.execution.RuntimePresence;
-import dev.fencing.code.execution.XmlPools;
-import dev.fencing.code.mappers.MappedQueries;
-import dev.fencing.code.mappers.MappedRelations;
-import dev.fencing.code.mappers.MapperMethods;
-import dev.fencing.code.mappers.UnseenStatements;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FenceChoice;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.NamedWrite;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.SurveyedJob;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.allowance.Explained;
-import dev.fencing.rule.allowance.SharedAllowances;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.rule.result.UnmarkedWriters;
-import dev.fencing.rule.survey.DeclaredSteps;
-import dev.fencing.rule.survey.JobTableSearch;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FenceChoice;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.JobStep;
+import dev.fencing.finding.NamedWrite;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.SurveyedJob;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.JavaProgram;
+import dev.fencing.java.ProjectChecker;
+import dev.fencing.java.ProjectInputs;
+import dev.fencing.java.checks.RecheckScope;
+import dev.fencing.java.checks.epochs.CounterCheck;
+import dev.fencing.java.checks.guards.MarkedSessions;
+import dev.fencing.java.checks.jobs.JobEffects;
+import dev.fencing.java.checks.jobs.UnleasedJobs;
+import dev.fencing.java.checks.mappers.MappedCascadeCheck;
+import dev.fencing.java.checks.mappers.MappedQueryCheck;
+import dev.fencing.java.checks.mappers.MapperMethods;
+import dev.fencing.java.checks.mappers.UnseenStatements;
+import dev.fencing.java.claims.AssumptionTrial;
+import dev.fencing.java.jobs.counters.SharedCounters;
+import dev.fencing.java.jobs.execution.RuntimePresence;
+import dev.fencing.java.jobs.execution.XmlPools;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.declarations.AbsentTables;
+import dev.fencing.java.program.declarations.FencedWriteTables;
+import dev.fencing.java.program.declarations.MappedTables;
+import dev.fencing.java.program.declarations.TableDeclarations;
+import dev.fencing.java.program.resolve.ClasspathLookup;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.SourceFile;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.MappedClass;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.allowance.ExplainedFinding;
+import dev.fencing.sqlrules.allowance.SharedAllowances;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.parse.SqlParser;
+import dev.fencing.sqlrules.result.UnmarkedWriters;
+import dev.fencing.sqlrules.survey.DeclaredSteps;
+import dev.fencing.sqlrules.survey.JobTableSearch;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,17 +81,17 @@ public final class JavaSources {
     private final List<SourceFile> read;
     private final Set<String> others;
     private final List<Finding> unreadable;
-    private final Module module;
+    private final JavaProgram module;
     private final Optional<SourceParser> parser;
     private Supplier<List<SurveyedJob>> jobs = List::of;
     private Optional<ProjectChecker> last = Optional.empty();
-    private Focus focus = Focus.NONE;
+    private RecheckScope focus = RecheckScope.NONE;
 
     private JavaSources(
             List<SourceFile> read,
             Set<String> others,
             List<Finding> unreadable,
-            Module module,
+            JavaProgram module,
             Optional<SourceParser> parser) {
         this.parser = parser;
         this.others = others;
@@ -155,7 +155,7 @@ public final class JavaSources {
                 read,
                 others.stream().map(JavaFile::path).collect(Collectors.toSet()),
                 unreadable,
-                Module.of(all, all.isEmpty() ? ClasspathLookup.none() : classPath.open(), mapped, sql, modules),
+                JavaProgram.of(all, all.isEmpty() ? ClasspathLookup.none() : classPath.open(), mapped, sql, modules),
                 parser);
     }
 
@@ -236,15 +236,15 @@ public final class JavaSources {
 
     /** Checks the JPQL and HQL writes in mapping files. */
     public CheckResult checkQueries(
-            List<SqlSource> queries, Declarations declarations, SqlChecker checker, LocalDate today) {
-        MappedQueries rules = new MappedQueries(index(), declarations, checker, today);
+            List<SqlSource> queries, Declarations declarations, SqlRules checker, LocalDate today) {
+        MappedQueryCheck rules = new MappedQueryCheck(index(), declarations, checker, today);
         return queries.stream().map(rules::check).reduce(CheckResult.empty(), CheckResult::and);
     }
 
     /** Checks the statements that a program looks up by name, which may be SQL or JPQL. */
     public CheckResult checkLookedUp(
-            List<SqlSource> texts, Declarations declarations, SqlChecker checker, LocalDate today) {
-        MappedQueries rules = new MappedQueries(index(), declarations, checker, today);
+            List<SqlSource> texts, Declarations declarations, SqlRules checker, LocalDate today) {
+        MappedQueryCheck rules = new MappedQueryCheck(index(), declarations, checker, today);
         return SharedAllowances.of(
                 texts,
                 texts.stream()
@@ -256,13 +256,13 @@ public final class JavaSources {
 
     /** Checks the cascades that mapping files declare. */
     public CheckResult checkRelations(List<MappedClass> mapped, Declarations declarations, LocalDate today) {
-        MappedRelations rules = new MappedRelations(index(), declarations, today);
+        MappedCascadeCheck rules = new MappedCascadeCheck(index(), declarations, today);
         return mapped.stream().map(rules::check).reduce(CheckResult.empty(), CheckResult::and);
     }
 
     /** Returns the queries that cannot be checked, because the class of the entity that they write is missing. */
     public List<SqlSource> ofUnknownEntities(List<SqlSource> queries, Declarations declarations, LocalDate today) {
-        MappedQueries rules = new MappedQueries(index(), declarations, new SqlChecker(declarations, today), today);
+        MappedQueryCheck rules = new MappedQueryCheck(index(), declarations, new SqlRules(declarations, today), today);
         return queries.stream().filter(query -> !rules.isKnown(query)).toList();
     }
 
@@ -309,7 +309,7 @@ public final class JavaSources {
     /** Lets the rules for a mapper file's statements ask which rows their callers hold. */
     public void followLocks(
             Declarations declarations,
-            SqlChecker checker,
+            SqlRules checker,
             LocalDate today,
             Map<String, List<SqlSource>> mapperSql,
             Set<String> unreliable) {
@@ -317,7 +317,7 @@ public final class JavaSources {
                 module,
                 declarations,
                 checker,
-                new Surroundings(Set.of(), Map.of(), mapperSql, others, List.of(), unreliable),
+                new ProjectInputs(Set.of(), Map.of(), mapperSql, others, List.of(), unreliable),
                 today);
     }
 
@@ -411,7 +411,7 @@ public final class JavaSources {
      */
     public record Checked(
             CheckResult result,
-            List<EntryPoint> entryPoints,
+            List<ReportedEntryPoint> entryPoints,
             Set<Finding> followed,
             BiFunction<String, String, List<CallPaths.Entry>> jobs) {}
 
@@ -421,15 +421,15 @@ public final class JavaSources {
      * @param declarations all tables that are declared, those of these files among them
      * @param checker checks the SQL that is found; it may know a schema
      * @param today the day on which allowances must still hold
-     * @param answering see {@link Surroundings}
+     * @param answering see {@link ProjectInputs}
      * @param statements the tables that the statements of mapper files leave to their callers to fence, by method
      * @param named the writes of other files; the result has those whose callers were followed
      * @param mapperSql the texts of those statements, by method
-     * @param unreliable see {@link Surroundings}
+     * @param unreliable see {@link ProjectInputs}
      */
     public Checked check(
             Declarations declarations,
-            SqlChecker checker,
+            SqlRules checker,
             LocalDate today,
             Set<String> answering,
             Map<String, List<TableName>> statements,
@@ -445,7 +445,7 @@ public final class JavaSources {
                 module,
                 declarations,
                 checker,
-                new Surroundings(answering, statements, mapperSql, others, named, unreliable),
+                new ProjectInputs(answering, statements, mapperSql, others, named, unreliable),
                 today);
         java.reportTo(progress);
         java.limitTo(focus);
@@ -504,7 +504,7 @@ public final class JavaSources {
         return module.index();
     }
 
-    /** Returns the files that the last {@link #check} has found to be {@linkplain Focus self-contained}. */
+    /** Returns the files that the last {@link #check} has found to be {@linkplain RecheckScope self-contained}. */
     public Set<String> selfContained() {
         return last.map(each -> each.focusOn(List.of()).selfContained()).orElse(Set.of());
     }
@@ -514,32 +514,32 @@ public final class JavaSources {
         Set<String> known = selfContained.stream().filter(others::contains).collect(Collectors.toSet());
         if (!known.isEmpty()) {
             CallGraph graph = CallGraph.of(index());
-            focus = new Focus(
+            focus = new RecheckScope(
                     read.stream().flatMap(file -> graph.members(file).stream()).toList(), known, Set.of());
         }
     }
 
     /** Returns the line that says why a {@link #trial} has explained nothing. */
     public static String trialStopped() {
-        return Trial.STOPPED;
+        return AssumptionTrial.STOPPED;
     }
 
     /** Whether an assumption can have a part in this finding. */
     public static boolean mayExplain(Finding finding) {
-        return Trial.mayExplain(finding);
+        return AssumptionTrial.mayExplain(finding);
     }
 
     /**
      * Checks a copy of the sources with every premise granted, and explains the earlier findings by that. Returns
      * nothing past the budget of that check.
      */
-    public Optional<Function<Finding, Explained>> trial(
+    public Optional<Function<Finding, ExplainedFinding>> trial(
             List<Finding> before, Function<JavaSources, List<Finding>> check, ToIntBiFunction<String, Integer> lines) {
         JavaSources assuming = new JavaSources(read, others, unreadable, module.assumingAll(), parser);
-        assuming.focus = Trial.membersAtFault(index(), before)
+        assuming.focus = AssumptionTrial.membersAtFault(index(), before)
                 .flatMap(members -> last.map(each -> each.focusOn(members)))
-                .orElse(Focus.NONE);
-        return Trial.run(assuming.index(), before, () -> check.apply(assuming), lines)
+                .orElse(RecheckScope.NONE);
+        return AssumptionTrial.run(assuming.index(), before, () -> check.apply(assuming), lines)
                 .map(trial -> trial::explain);
     }
 }

@@ -1,8 +1,8 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.kotlin.KotlinClasses;
-import dev.fencing.code.kotlin.KotlinFile;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.kotlin.DecompiledFile;
+import dev.fencing.java.program.kotlin.KotlinClasses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,10 +95,10 @@ public final class KotlinCompilation {
             }
             List<ClassFile> current = (newer.isEmpty() ? compiled : newer)
                     .stream().map(Compiled::type).toList();
-            KotlinFile result = KotlinFile.of(name, text, current, all, isCalledFromJava, any -> true);
+            DecompiledFile result = DecompiledFile.of(name, text, current, all, isCalledFromJava, any -> true);
             if (!isJava(result.java())) {
                 // Only now is it worth parsing each method, to find the one at fault.
-                result = KotlinFile.of(name, text, current, all, isCalledFromJava, KotlinCompilation::isJava);
+                result = DecompiledFile.of(name, text, current, all, isCalledFromJava, KotlinCompilation::isJava);
                 if (!isJava(result.java())) {
                     return new Unreadable("its declarations have no equivalent in Java");
                 }

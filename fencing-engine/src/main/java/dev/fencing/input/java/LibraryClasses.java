@@ -1,6 +1,6 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.table.TableIndex;
+import dev.fencing.sql.tables.TableIndex;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;

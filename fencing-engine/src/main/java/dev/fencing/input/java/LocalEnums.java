@@ -1,4 +1,4 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,10 +1,10 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.WrittenType;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,9 +1,9 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import com.github.javaparser.Position;
 import com.github.javaparser.Range;
 import com.github.javaparser.ast.Node;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Arrays;
 
 /** JavaParser's lines and columns as offsets into the file. */

@@ -1,10 +1,10 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import com.sun.source.util.JavacTask;
-import dev.fencing.code.classpath.ClassPath;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.source.LibraryClasses.CompiledClass;
+import dev.fencing.input.java.LibraryClasses.CompiledClass;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.classpath.ClassPath;
+import dev.fencing.java.program.resolve.ClasspathLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

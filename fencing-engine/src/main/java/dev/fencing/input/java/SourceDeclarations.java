@@ -1,14 +1,14 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.Module;
-import dev.fencing.code.declarations.TableDeclarations;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Callee;
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
+import dev.fencing.java.JavaProgram;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.program.declarations.TableDeclarations;
+import dev.fencing.java.program.resolve.ClasspathLookup;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +71,7 @@ public record SourceDeclarations(Declarations tables, List<String> unparsable, L
             }
         }
         MissingConstants missing = new MissingConstants();
-        Module module = Module.of(parsed, missing);
+        JavaProgram module = JavaProgram.of(parsed, missing);
         // Indexing evaluates entity mappings too; only what the declarations use is of interest.
         missing.names.clear();
         Declarations tables = TableDeclarations.in(module.index());

@@ -1,4 +1,4 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import com.github.javaparser.JavaParser;
 import com.github.javaparser.ParseResult;
@@ -8,12 +8,12 @@ import com.github.javaparser.Problem;
 import com.github.javaparser.TokenRange;
 import com.github.javaparser.ast.CompilationUnit;
 import com.github.javaparser.ast.stmt.BlockStmt;
-import dev.fencing.code.tree.DeferredStatements;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.syntax.tree.DeferredStatements;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import com.github.javaparser.ast.NodeList;
 import com.github.javaparser.ast.body.VariableDeclarator;
@@ -35,14 +35,14 @@ import com.github.javaparser.ast.type.ClassOrInterfaceType;
 import com.github.javaparser.ast.type.Type;
 import com.github.javaparser.ast.type.UnionType;
 import com.github.javaparser.ast.type.WildcardType;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.TypeParameter;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.TypeParameter;
+import dev.fencing.java.syntax.tree.WrittenType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -149,8 +149,8 @@ final class StatementNodes {
             to.add(new Statement.Declare(span, declarations.type(local.getRecordDeclaration(), "")));
         } else if (node instanceof ExplicitConstructorInvocationStmt call) {
             String name = call.isThis() ? "this" : "super";
-            Expression called =
-                    new Expression.Call(span, Optional.empty(), name, expressions(call.getArguments()), Facts.NONE);
+            Expression called = new Expression.Call(
+                    span, Optional.empty(), name, expressions(call.getArguments()), CompilerFacts.NONE);
             to.add(new Statement.Run(span, called));
         }
     }

@@ -1,5 +1,5 @@
 /** Parses Java source files without compiling them. */
 @NullMarked
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import org.jspecify.annotations.NullMarked;

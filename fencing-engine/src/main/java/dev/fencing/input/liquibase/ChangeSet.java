@@ -1,9 +1,9 @@
 package dev.fencing.input.liquibase;
 
+import dev.fencing.finding.Migration;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.Migration;
 import dev.fencing.sql.SqlText;
 import java.util.Locale;
 import java.util.Optional;

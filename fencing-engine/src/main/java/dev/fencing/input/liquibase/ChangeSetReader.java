@@ -3,17 +3,17 @@ package dev.fencing.input.liquibase;
 import dev.fencing.input.earlier.EarlierScripts;
 import dev.fencing.input.file.IncludedFiles;
 import dev.fencing.input.file.InputLedger;
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.earlier.EarlierSplits;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.ScriptRunner;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sqlrules.check.UnreadPart;
+import dev.fencing.sqlrules.earlier.EarlierSplits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class ChangeSetReader {
 
     private static final SqlText EMPTY = SqlText.of("");
 
-    private final Environment environment;
+    private final DeploymentContext environment;
     private final IncludedFiles resolver;
     private final InputLedger ledger;
     private final DialectChoice dialects;
@@ -45,7 +45,7 @@ final class ChangeSetReader {
     private final List<UnreadPart> unread = new ArrayList<>();
 
     ChangeSetReader(
-            Environment environment,
+            DeploymentContext environment,
             IncludedFiles resolver,
             InputLedger ledger,
             DialectChoice dialects,
@@ -57,10 +57,10 @@ final class ChangeSetReader {
         this.javaSources = javaSources;
     }
 
-    List<Step> steps(List<ChangeSet> changeSets) {
+    List<MigrationStep> steps(List<ChangeSet> changeSets) {
         changeSets.forEach(set -> byId.computeIfAbsent(set.node().value("id").orElse(""), id -> new ArrayList<>())
                 .add(set));
-        List<Step> steps = new ArrayList<>();
+        List<MigrationStep> steps = new ArrayList<>();
         for (ChangeSet set : changeSets) {
             if (set.ignored()) {
                 ledger.exclude(set.name(), "ignored by Liquibase");
@@ -75,7 +75,7 @@ final class ChangeSetReader {
             List<String> java = changes(set.node()).stream()
                     .flatMap(change -> javaSource(change).stream())
                     .toList();
-            steps.add(new Step(
+            steps.add(new MigrationStep(
                     set.name(),
                     modified(set, forward(set), false),
                     modified(set, rollback(set), true),

@@ -33,8 +33,8 @@ final class ChangelogProperties {
     private final Map<String, String> local;
 
     /**
-     * The properties whose {@code dbms}, context or label does not match the current {@link Environment}. Such a value
-     * is used only if the property has no other definition.
+     * The properties whose {@code dbms}, context or label does not match the current {@link DeploymentContext}. Such a
+     * value is used only if the property has no other definition.
      */
     private final Map<String, String> fallback;
 
@@ -61,7 +61,8 @@ final class ChangelogProperties {
     /**
      * Defines a property, and returns the properties to use for the rest of the changelog.
      *
-     * @param applies whether the definition's {@code dbms}, context or label matches the current {@link Environment}
+     * @param applies whether the definition's {@code dbms}, context or label matches the current
+     *     {@link DeploymentContext}
      */
     ChangelogProperties define(String name, String value, boolean isGlobal, boolean applies) {
         String key = name.toLowerCase(Locale.ROOT);

@@ -5,15 +5,15 @@ import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.IncludedFiles;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.input.file.Step;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.PropertiesFile;
 import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ final class ChangelogWalk {
     private final InputLedger ledger;
     private final ChangelogParser parser;
     private final IncludedFiles resolver;
-    private final Environment environment;
+    private final DeploymentContext environment;
     private final List<ChangeSet> changeSets = new ArrayList<>();
 
     /** Maps the path of each visited changelog to whether every include that led to it had {@code ignore="true"}. */
@@ -94,7 +94,7 @@ final class ChangelogWalk {
     ChangelogWalk(
             TextFile root,
             Settings settings,
-            Environment environment,
+            DeploymentContext environment,
             ChangelogParser parser,
             IncludedFiles resolver,
             InputLedger ledger) {
@@ -117,7 +117,7 @@ final class ChangelogWalk {
     }
 
     RootChangelog describe(
-            TextFile root, boolean configured, List<List<Step>> histories, Map<String, Set<String>> unlisted) {
+            TextFile root, boolean configured, List<List<MigrationStep>> histories, Map<String, Set<String>> unlisted) {
         return new RootChangelog(root, configured, histories, unlisted, List.copyOf(rootIncludes), rootEndsWithInclude);
     }
 

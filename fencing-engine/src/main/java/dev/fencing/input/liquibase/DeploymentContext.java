@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * {@code modifySql} can depend on these, as in {@code <property dbms="mysql" …>}. The real deployment is unknown at
  * build time, so the changelog is read once for each such value that it mentions.
  */
-final class Environment {
+final class DeploymentContext {
 
     private final String assumed;
     private final Set<String> conditions = new LinkedHashSet<>();
@@ -21,7 +21,7 @@ final class Environment {
      *
      * @param assumed a {@code dbms}, context or label value, such as {@code mysql}; an empty string for none
      */
-    Environment(String assumed) {
+    DeploymentContext(String assumed) {
         this.assumed = assumed;
     }
 

@@ -1,14 +1,14 @@
 package dev.fencing.input.liquibase;
 
-import dev.fencing.budget.Worklist;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.IncludedFiles;
 import dev.fencing.input.file.InputLedger;
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class LiquibaseHistories {
      */
     public record Result(List<RootChangelog> roots, Set<String> included) {
 
-        public List<List<Step>> histories() {
+        public List<List<MigrationStep>> histories() {
             return roots.stream().flatMap(root -> root.histories().stream()).toList();
         }
     }
@@ -109,8 +109,8 @@ public final class LiquibaseHistories {
     private record Root(RootChangelog changelog, Set<String> files, List<UnreadPart> unread) {}
 
     private Root root(TextFile file, List<TextFile> javaSources) {
-        List<List<Step>> histories = new ArrayList<>();
-        List<List<Step>> deployed = new ArrayList<>();
+        List<List<MigrationStep>> histories = new ArrayList<>();
+        List<List<MigrationStep>> deployed = new ArrayList<>();
         Map<String, Set<String>> unlisted = new LinkedHashMap<>();
         Set<String> files = new HashSet<>();
         List<UnreadPart> unread = new ArrayList<>();
@@ -118,11 +118,11 @@ public final class LiquibaseHistories {
         for (Settings settings : configurations) {
             Worklist<String> conditions = Worklist.of(List.of(""));
             for (String condition : conditions) {
-                Environment environment = new Environment(condition);
+                DeploymentContext environment = new DeploymentContext(condition);
                 ChangelogWalk walk = new ChangelogWalk(file, settings, environment, parser, resolver, ledger);
                 ChangeSetReader reader = new ChangeSetReader(environment, resolver, ledger, dialects, javaSources);
                 walks.add(walk);
-                List<Step> steps = reader.steps(walk.changeSets());
+                List<MigrationStep> steps = reader.steps(walk.changeSets());
                 OldChangeSets old = new OldChangeSets(
                         walk.changeSets().stream().filter(set -> !set.ignored()).toList(), ledger);
                 histories.add(old.fresh(steps));
@@ -139,7 +139,9 @@ public final class LiquibaseHistories {
         }
         histories.addAll(deployed);
         return new Root(
-                walks.get(0).describe(file, configured.containsKey(file.path()), Step.distinct(histories), unlisted),
+                walks.get(0)
+                        .describe(
+                                file, configured.containsKey(file.path()), MigrationStep.distinct(histories), unlisted),
                 files,
                 unread);
     }

@@ -3,8 +3,8 @@ package dev.fencing.input.liquibase;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
 import java.util.regex.Pattern;
 
 /**
@@ -25,7 +25,7 @@ final class ModifySql {
         SqlText text = source.text();
         SqlText.Builder modified = SqlText.builder();
         int from = 0;
-        for (Statement statement : Statements.split(text, source.dialect())) {
+        for (ScriptStatement statement : ScriptStatements.split(text, source.dialect())) {
             int start = Math.max(from, statement.tokens().start());
             int end = Math.max(start, statement.tokens().end());
             SqlText sql = text.slice(start, end);

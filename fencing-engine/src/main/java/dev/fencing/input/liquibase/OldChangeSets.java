@@ -1,8 +1,8 @@
 package dev.fencing.input.liquibase;
 
 import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.input.file.Step;
 import dev.fencing.input.format.TextFile;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +47,7 @@ final class OldChangeSets {
 
     private final Map<String, List<Entry>> entriesById = new HashMap<>();
     private final Map<String, List<ChangeSet>> setsById;
-    private final Map<Generated, Optional<Step.Overtaking>> doubts = new HashMap<>();
+    private final Map<Generated, Optional<MigrationStep.Overtaking>> doubts = new HashMap<>();
 
     /** For each changeSet, the place of the first list that was generated while it existed. */
     private final List<Integer> ages = new ArrayList<>();
@@ -74,9 +74,9 @@ final class OldChangeSets {
     }
 
     /** Returns the steps, one for each changeSet, as a fresh database runs them. */
-    List<Step> fresh(List<Step> steps) {
-        List<Step> marked = new ArrayList<>(steps);
-        Optional<Step.Overtaking> doubt = Optional.empty();
+    List<MigrationStep> fresh(List<MigrationStep> steps) {
+        List<MigrationStep> marked = new ArrayList<>(steps);
+        Optional<MigrationStep.Overtaking> doubt = Optional.empty();
         for (int i = steps.size() - 1; i >= 0; i--) {
             // What overtakes the generated changelog may also overtake an epoch column that was added by hand.
             doubt = generated(changeSets.get(i)).map(doubts::get).orElse(doubt);
@@ -86,7 +86,7 @@ final class OldChangeSets {
     }
 
     /** Returns the steps as a database runs them that got each generated changelog when it was new, if that differs. */
-    Optional<List<Step>> deployed(List<Step> steps) {
+    Optional<List<MigrationStep>> deployed(List<MigrationStep> steps) {
         List<Integer> order = IntStream.range(0, steps.size())
                 .boxed()
                 .sorted(Comparator.comparing(ages::get))
@@ -94,7 +94,7 @@ final class OldChangeSets {
         if (IntStream.range(0, order.size()).allMatch(i -> order.get(i) == i)) {
             return Optional.empty();
         }
-        List<Step> fresh = fresh(steps);
+        List<MigrationStep> fresh = fresh(steps);
         return Optional.of(order.stream()
                 .map(i -> generated(changeSets.get(i))
                         .filter(lists::containsKey)
@@ -171,14 +171,14 @@ final class OldChangeSets {
         return escaped(set.logicalPath().orElseGet(() -> pathOf(set.file())));
     }
 
-    private Optional<Step.Overtaking> insertedBefore(Generated generated, ChangeSet first) {
+    private Optional<MigrationStep.Overtaking> insertedBefore(Generated generated, ChangeSet first) {
         // The number included those with runOrder="last", and counted a changelog once however often it was included.
         long count = changeSets.stream()
                 .filter(set -> set.inFirstInclude() && (set.position() < first.position() || set.runOrder() < 0))
                 .count();
         return count < generated.number()
                 ? Optional.empty()
-                : Optional.of(new Step.Overtaking(
+                : Optional.of(new MigrationStep.Overtaking(
                         false,
                         "A changeSet was added before " + generated.path()
                                 + " after that was generated, and it may be this one.",
@@ -186,8 +186,8 @@ final class OldChangeSets {
                                 + " changelog, add this finding to the baseline."));
     }
 
-    private static Step.Overtaking addedLater(Generated generated) {
-        return new Step.Overtaking(
+    private static MigrationStep.Overtaking addedLater(Generated generated) {
+        return new MigrationStep.Overtaking(
                 true,
                 "Its changeSet was added after " + generated.path()
                         + " was generated, so an existing database runs it afterwards.",

@@ -1,6 +1,6 @@
 package dev.fencing.input.liquibase;
 
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.format.TextFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Set;
 public record RootChangelog(
         TextFile file,
         boolean configured,
-        List<List<Step>> histories,
+        List<List<MigrationStep>> histories,
         Map<String, Set<String>> unlisted,
         List<Include> includes,
         boolean endsWithInclude) {

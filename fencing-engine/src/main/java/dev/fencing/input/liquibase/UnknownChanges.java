@@ -2,8 +2,8 @@ package dev.fencing.input.liquibase;
 
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DocumentNode;
-import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

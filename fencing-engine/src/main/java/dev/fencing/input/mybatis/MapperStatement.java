@@ -1,12 +1,12 @@
 package dev.fencing.input.mybatis;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.result.Results;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Notation;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sqlrules.check.UnreadPart;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +71,7 @@ public record MapperStatement(
      * tag changes the finding's fingerprint.
      */
     public CheckResult withTags(CheckResult found) {
-        return Results.map(
+        return ResultFilters.map(
                 found,
                 finding -> finding.identity()
                         .statement()

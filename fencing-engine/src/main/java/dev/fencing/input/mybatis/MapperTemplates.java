@@ -3,9 +3,9 @@ package dev.fencing.input.mybatis;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.message.SwitchedOff;
 import dev.fencing.sql.PrefixedPattern;
+import dev.fencing.sqlrules.check.UnreadPart;
+import dev.fencing.sqlrules.message.SwitchedOff;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

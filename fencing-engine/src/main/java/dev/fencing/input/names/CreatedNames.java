@@ -1,17 +1,17 @@
 package dev.fencing.input.names;
 
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.liquibase.ObjectQuoting;
-import dev.fencing.rule.parse.HistoryLoader;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.schema.ForeignKey;
-import dev.fencing.schema.SchemaChange;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.Identifier;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.ForeignKey;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.tables.Identifier;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.parse.HistoryLoader;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -63,11 +63,11 @@ final class CreatedNames {
     }
 
     /** Returns the tables with these lower-case names that exist after a history. */
-    static List<Created> after(List<Step> history, Set<String> names, String dialect, NameSettings settings) {
+    static List<Created> after(List<MigrationStep> history, Set<String> names, String dialect, NameSettings settings) {
         CreatedNames created = new CreatedNames(dialect, settings);
         int migration = -1;
-        for (ParsedScript script :
-                HistoryLoader.load(history.stream().map(Step::migration).toList(), names)) {
+        for (ParsedScript script : HistoryLoader.load(
+                history.stream().map(MigrationStep::migration).toList(), names)) {
             if (script.migration() != migration) {
                 migration = script.migration();
                 created.currentSchema = Optional.empty();
@@ -80,10 +80,10 @@ final class CreatedNames {
     }
 
     /** Whether a history refers to a table by a foreign key or adds a column to it, and then leaves it its name. */
-    static boolean reliesOn(List<Step> history, String table) {
+    static boolean reliesOn(List<MigrationStep> history, String table) {
         boolean exists = false;
-        for (ParsedScript script :
-                HistoryLoader.load(history.stream().map(Step::migration).toList(), Set.of(table))) {
+        for (ParsedScript script : HistoryLoader.load(
+                history.stream().map(MigrationStep::migration).toList(), Set.of(table))) {
             for (ParsedScript.Step step : script.schemaSteps()) {
                 for (SchemaChange change : step.changes()) {
                     boolean removes = (change instanceof SchemaChange.DropTable drop
@@ -107,7 +107,7 @@ final class CreatedNames {
         return change instanceof SchemaChange.AddColumn add ? Stream.of(add.table()) : Stream.empty();
     }
 
-    private void read(ParsedScript script, Step migration) {
+    private void read(ParsedScript script, MigrationStep migration) {
         int next = 0;
         for (ParsedScript.Step step : script.schemaSteps()) {
             for (; next <= step.index(); next++) {
@@ -136,7 +136,7 @@ final class CreatedNames {
                 .filter(name -> !Set.of("default", "$user").contains(name.lowerCase()));
     }
 
-    private void apply(SchemaChange change, String path, Step migration) {
+    private void apply(SchemaChange change, String path, MigrationStep migration) {
         Tokens at = change.at();
         if (change instanceof SchemaChange.CreateTable create) {
             RealName name = written(at, create.table(), false, migration, path);
@@ -193,7 +193,7 @@ final class CreatedNames {
     }
 
     /** Returns the spelling of the first or the last mention of a table in a statement. */
-    private RealName written(Tokens at, TableName table, boolean lastMention, Step migration, String path) {
+    private RealName written(Tokens at, TableName table, boolean lastMention, MigrationStep migration, String path) {
         int index = lastMention ? last(at, table.name()) : first(at, table.name());
         Optional<Identifier> qualifier = index >= 2 && at.is(index - 1, ".")
                 ? Optional.of(qualifier(at, index - 2))

@@ -1,8 +1,8 @@
 package dev.fencing.input.names;
 
-import dev.fencing.table.Identifier;
-import dev.fencing.table.Spelling;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.Identifier;
+import dev.fencing.sql.tables.Spelling;
+import dev.fencing.sql.tables.TableName;
 import java.util.Optional;
 
 /**

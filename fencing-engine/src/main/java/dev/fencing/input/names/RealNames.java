@@ -1,15 +1,15 @@
 package dev.fencing.input.names;
 
-import dev.fencing.input.file.Step;
+import dev.fencing.finding.Migration;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.names.CreatedNames.Created;
-import dev.fencing.rule.Migration;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.EntityName;
-import dev.fencing.table.Identifier;
-import dev.fencing.table.NamingStrategy;
-import dev.fencing.table.Spelling;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.EntityName;
+import dev.fencing.sql.tables.Identifier;
+import dev.fencing.sql.tables.NamingStrategy;
+import dev.fencing.sql.tables.Spelling;
+import dev.fencing.sql.tables.TableName;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,9 +27,9 @@ public record RealNames(NameSettings settings, Declarations declarations) {
     private static final Set<String> USUAL_SCHEMAS = Set.of("public", "dbo");
 
     /** Treats each script, such as {@code schema.sql}, as a history that no migration tool runs. */
-    public static List<List<Step>> asHistories(List<SqlSource> scripts) {
+    public static List<List<MigrationStep>> asHistories(List<SqlSource> scripts) {
         return scripts.stream()
-                .map(script -> List.of(new Step(
+                .map(script -> List.of(new MigrationStep(
                         "",
                         List.of(script),
                         List.of(),
@@ -42,7 +42,7 @@ public record RealNames(NameSettings settings, Declarations declarations) {
     }
 
     /** Returns the tables with these lower-case names that any history creates, with their schemas if known. */
-    public Set<TableName> created(Set<String> names, List<List<Step>> histories) {
+    public Set<TableName> created(Set<String> names, List<List<MigrationStep>> histories) {
         return histories.stream()
                 .flatMap(history -> CreatedNames.after(history, names, "", settings).stream())
                 .map(table -> new TableName(table.schema(), table.name().table().text()))
@@ -50,7 +50,7 @@ public record RealNames(NameSettings settings, Declarations declarations) {
     }
 
     /** Whether some migrations need a table of this lower-case name, which may be older than they are. */
-    public static boolean isRequired(String name, List<List<Step>> histories) {
+    public static boolean isRequired(String name, List<List<MigrationStep>> histories) {
         return histories.stream().anyMatch(history -> CreatedNames.reliesOn(history, name));
     }
 
@@ -59,15 +59,15 @@ public record RealNames(NameSettings settings, Declarations declarations) {
      *
      * @param histories the alternative sequences of migrations; those for other databases are ignored
      */
-    public Resolution find(TableName declared, String dialect, List<List<Step>> histories) {
+    public TableLookupResult find(TableName declared, String dialect, List<List<MigrationStep>> histories) {
         Set<String> names = new HashSet<>(declarations.aliases(declared));
         names.add(declared.name());
         RealName assumed = assumed(declared, dialect);
         Map<String, Created> matches = new LinkedHashMap<>();
         Map<String, Created> namesakes = new LinkedHashMap<>();
         boolean areVariants = true;
-        for (List<Step> history : histories) {
-            List<Created> created = CreatedNames.after(Step.on(dialect, history), names, dialect, settings);
+        for (List<MigrationStep> history : histories) {
+            List<Created> created = CreatedNames.after(MigrationStep.on(dialect, history), names, dialect, settings);
             created.forEach(table -> namesakes.putIfAbsent(key(table), table));
             List<Created> matching = matching(declared, assumed, created);
             matching.forEach(table -> matches.putIfAbsent(key(table), table));
@@ -78,14 +78,14 @@ public record RealNames(NameSettings settings, Declarations declarations) {
             matches.values().removeIf(table -> !isUnqualified(table));
         }
         if (matches.size() > 1) {
-            return new Resolution.Ambiguous(
+            return new TableLookupResult.Ambiguous(
                     "The declared table " + declared + " matches " + listed(matches)
                             + ". Declare it with its schema, and in quotes if its case matters, or exclude the scripts that do not apply.");
         }
         return matches.values().stream()
-                .<Resolution>map(table -> new Resolution.Found(table.name()))
+                .<TableLookupResult>map(table -> new TableLookupResult.Found(table.name()))
                 .findFirst()
-                .orElseGet(() -> new Resolution.Missing(missing(declared, assumed, namesakes), assumed));
+                .orElseGet(() -> new TableLookupResult.Missing(missing(declared, assumed, namesakes), assumed));
     }
 
     private static boolean isUnqualified(Created table) {

@@ -3,7 +3,7 @@ package dev.fencing.input.names;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
-import dev.fencing.xml.XmlNode.Element;
+import dev.fencing.sql.xml.XmlNode.Element;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.fencing.input.orm;
 
-import dev.fencing.table.MappedRelation;
-import dev.fencing.xml.XmlComments;
-import dev.fencing.xml.XmlNode;
-import dev.fencing.xml.XmlNode.Element;
+import dev.fencing.sql.tables.MappedRelation;
+import dev.fencing.sql.xml.XmlComments;
+import dev.fencing.sql.xml.XmlNode;
+import dev.fencing.sql.xml.XmlNode.Element;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.fencing.input.orm;
 
 import dev.fencing.input.format.TextFile;
-import dev.fencing.table.MappedClass;
-import dev.fencing.table.TableName;
-import dev.fencing.xml.XmlNode.Element;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.xml.XmlNode.Element;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

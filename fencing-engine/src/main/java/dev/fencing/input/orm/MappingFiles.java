@@ -1,15 +1,15 @@
 package dev.fencing.input.orm;
 
+import dev.fencing.finding.Notation;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
-import dev.fencing.rule.Notation;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Verbs;
-import dev.fencing.xml.XmlComments;
-import dev.fencing.xml.XmlNode;
-import dev.fencing.xml.XmlNode.Element;
+import dev.fencing.sql.xml.XmlComments;
+import dev.fencing.sql.xml.XmlNode;
+import dev.fencing.sql.xml.XmlNode.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

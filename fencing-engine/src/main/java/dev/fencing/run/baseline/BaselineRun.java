@@ -1,26 +1,26 @@
-package dev.fencing.baseline.run;
+package dev.fencing.run.baseline;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
 import dev.fencing.baseline.Fingerprint;
 import dev.fencing.baseline.match.BaselineMatcher;
-import dev.fencing.driver.BuildRun;
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.Outputs;
-import dev.fencing.driver.read.Baselines;
-import dev.fencing.driver.verdict.BaselinePaths;
-import dev.fencing.driver.verdict.BuildView;
-import dev.fencing.driver.verdict.CheckedModule;
+import dev.fencing.finding.Finding;
 import dev.fencing.report.AcceptedFindings;
-import dev.fencing.report.Counted;
+import dev.fencing.report.CountPhrases;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
-import dev.fencing.rule.Finding;
+import dev.fencing.run.check.BuildRun;
+import dev.fencing.run.check.read.BaselineLookup;
+import dev.fencing.run.check.verdict.BaselinePaths;
+import dev.fencing.run.check.verdict.BuildView;
+import dev.fencing.run.check.verdict.CheckedModule;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd.Option;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ReportFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class BaselineRun {
     public static String write(List<ModuleConfig> modules, Consumer<String> progress) {
         List<CheckedModule> checked = check(modules, progress);
         checked.stream().filter(CheckedModule::isSelected).forEach(CheckedModule::requireCompiled);
-        Map<Path, List<CheckedModule>> byFile = byFile(checked, Baselines::target);
+        Map<Path, List<CheckedModule>> byFile = byFile(checked, BaselineLookup::target);
         synchronized (WRITING) {
             return byFile.entrySet().stream()
                     .map(each -> write(each.getKey(), each.getValue(), checked))
@@ -60,11 +60,11 @@ public final class BaselineRun {
     private static String write(Path file, List<CheckedModule> own, List<CheckedModule> all) {
         // The findings of modules that are not selected keep their entries from passing to new ones.
         Report judged = CheckedModule.together(all.stream()
-                .filter(each -> Baselines.target(each.config()).equals(file) || !each.isSelected())
+                .filter(each -> BaselineLookup.target(each.config()).equals(file) || !each.isSelected())
                 .toList());
         Report selected = CheckedModule.together(own);
         Baseline before = BaselinePaths.spelledAsIn(
-                all, Baselines.read(file, own.get(0).config().frontEnd()));
+                all, BaselineLookup.read(file, own.get(0).config().frontEnd()));
         BuildView view = new BuildView(all, before);
         Predicate<BaselineEntry> owned = view.ownedBy(own);
         // An old entry can accept more than today's findings, so it is replaced rather than converted.
@@ -72,10 +72,10 @@ public final class BaselineRun {
         List<Fingerprint> added =
                 selected.shown().stream().map(ReportedFinding::fingerprint).toList();
         Baseline after = judged.match(reused, view).updated(reused, owned, added);
-        Outputs.write(file, BaselineFile.write(after));
+        ReportFiles.write(file, BaselineFile.write(after));
         Set<Finding> shown = added.stream().map(Fingerprint::finding).collect(Collectors.toSet());
         long found = selected.toBaseline().size();
-        return "Recorded " + Counted.of(found, "finding") + " in " + file
+        return "Recorded " + CountPhrases.of(found, "finding") + " in " + file
                 + (after.size() == found ? "." : ", which now holds " + after.size() + ".")
                 + AcceptedFindings.of(judged.suppressing(before, view)
                         .filter(each -> shown.contains(each.fingerprint().finding()))
@@ -91,19 +91,19 @@ public final class BaselineRun {
     public static String prune(List<ModuleConfig> modules, Consumer<String> progress) {
         if (modules.stream()
                 .filter(ModuleConfig::checked)
-                .map(each -> Baselines.source(each.config()))
+                .map(each -> BaselineLookup.source(each.config()))
                 .noneMatch(Files::exists)) {
             throw new ConfigurationException(frontEnd -> "There is no " + BaselineFile.DEFAULT_NAME
                     + " to prune: create it first, or name the file with " + frontEnd.name(Option.BASELINE) + ".");
         }
         List<CheckedModule> all = check(modules, progress);
         synchronized (WRITING) {
-            Map<Path, List<CheckedModule>> byFile = byFile(all, Baselines::source);
+            Map<Path, List<CheckedModule>> byFile = byFile(all, BaselineLookup::source);
             Map<Path, Baseline> files = new TreeMap<>();
-            Stream.concat(byFile.keySet().stream(), all.stream().map(each -> Baselines.target(each.config())))
+            Stream.concat(byFile.keySet().stream(), all.stream().map(each -> BaselineLookup.target(each.config())))
                     .distinct()
                     .filter(Files::exists)
-                    .forEach(file -> files.put(file, BaselinePaths.spelledAsIn(all, Baselines.readMerged(file))));
+                    .forEach(file -> files.put(file, BaselinePaths.spelledAsIn(all, BaselineLookup.readMerged(file))));
             // An entry must not move to a finding that another module's baseline accepts.
             Baseline current = files.values().stream()
                     .reduce(Baseline.empty(), Baseline::or)
@@ -132,13 +132,14 @@ public final class BaselineRun {
                 .filter(each -> listed.contains(each.withCount(1)))
                 .size();
         Baseline after = matcher.updated(before, checked, List.of());
-        Outputs.write(file, BaselineFile.write(after));
+        ReportFiles.write(file, BaselineFile.write(after));
         long unchecked = stale.filter(checked.negate()).size();
         long old = after.filter(BaselineEntry::isLegacy).size();
-        return "Removed " + Counted.of(stale.filter(checked).size(), "fixed finding") + " from " + file + " and kept "
+        return "Removed " + CountPhrases.of(stale.filter(checked).size(), "fixed finding") + " from " + file
+                + " and kept "
                 + after.size()
                 + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).")
-                + (moved == 0 ? "" : " Recorded " + Counted.of(moved, "move") + ".")
+                + (moved == 0 ? "" : " Recorded " + CountPhrases.of(moved, "move") + ".")
                 + (old == before.filter(BaselineEntry::isLegacy).size()
                                 && (view.mayLackJobs()
                                         || matcher.old()
@@ -149,7 +150,7 @@ public final class BaselineRun {
                         : " Entries of an older release were rewritten, which can change their number.")
                 + (old == 0
                         ? ""
-                        : " The old format is kept for " + Counted.of(old, "finding")
+                        : " The old format is kept for " + CountPhrases.of(old, "finding")
                                 + " that this run cannot see in full, or whose callers are not accepted one by one.");
     }
 

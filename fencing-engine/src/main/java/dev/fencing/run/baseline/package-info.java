@@ -1,5 +1,5 @@
 /** Writes and prunes a build's baseline, for every front end. */
 @NullMarked
-package dev.fencing.baseline.run;
+package dev.fencing.run.baseline;
 
 import org.jspecify.annotations.NullMarked;

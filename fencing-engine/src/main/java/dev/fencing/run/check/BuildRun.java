@@ -1,26 +1,32 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.driver.complete.ModuleReports;
-import dev.fencing.driver.find.Explanations;
-import dev.fencing.driver.find.ProgramCheck;
-import dev.fencing.driver.find.ProgramChecks;
-import dev.fencing.driver.read.Baselines;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.DeclaredNames;
-import dev.fencing.driver.read.InputState;
-import dev.fencing.driver.read.KotlinFiles;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
-import dev.fencing.driver.verdict.BaselinePaths;
-import dev.fencing.driver.verdict.BuildView;
-import dev.fencing.driver.verdict.CheckedModule;
-import dev.fencing.driver.verdict.Selection;
+import dev.fencing.finding.JobStep;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.report.Report;
-import dev.fencing.rule.JobStep;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.check.complete.ReportCompletion;
+import dev.fencing.run.check.find.AssumptionSearch;
+import dev.fencing.run.check.find.CheckedPrograms;
+import dev.fencing.run.check.find.ProgramCheck;
+import dev.fencing.run.check.read.BaselineLookup;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.DeclaredNames;
+import dev.fencing.run.check.read.InputState;
+import dev.fencing.run.check.read.KotlinFiles;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.run.check.verdict.BaselinePaths;
+import dev.fencing.run.check.verdict.BuildView;
+import dev.fencing.run.check.verdict.CheckedModule;
+import dev.fencing.run.check.verdict.ModuleSelection;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.DeclaredElsewhere;
+import dev.fencing.run.config.FailOn;
+import dev.fencing.run.config.HeapLimit;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.Progress;
+import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -70,14 +76,14 @@ public final class BuildRun {
         run.check(
                 modules,
                 progress,
-                explanations -> Selection.handOver(run.judged).stream()
+                explanations -> ModuleSelection.handOver(run.judged).stream()
                         .collect(Collectors.groupingBy(each -> each.config().root()))
                         .forEach((root, own) ->
                                 run.suppress(own, baselines.getOrDefault(root, Baseline.empty()), explanations)));
         return run;
     }
 
-    private void suppress(List<CheckedModule> modules, Baseline stored, Explanations explanations) {
+    private void suppress(List<CheckedModule> modules, Baseline stored, AssumptionSearch explanations) {
         Baseline baseline = BaselinePaths.spelledAsIn(modules, stored);
         BuildView view = new BuildView(modules, baseline);
         Report together = CheckedModule.together(modules).suppressing(baseline, view);
@@ -107,7 +113,7 @@ public final class BuildRun {
         for (ConfigurationException wrong : run.failures.values()) {
             throw wrong;
         }
-        return Selection.handOver(run.judged);
+        return ModuleSelection.handOver(run.judged);
     }
 
     /** Whether a module was among those to check. */
@@ -128,8 +134,8 @@ public final class BuildRun {
     public void requireSomething() {
         if (failures.isEmpty() && !(hasTables && hasInput)) {
             throw new ConfigurationException(frontEnd -> hasTables
-                    ? ModuleReports.noInput(frontEnd)
-                    : ModuleReports.noTable(frontEnd)
+                    ? ReportCompletion.noInput(frontEnd)
+                    : ReportCompletion.noTable(frontEnd)
                             + (withUnreadKotlin.isEmpty() ? "" : " " + KotlinFiles.howToCompile(frontEnd)));
         }
     }
@@ -191,8 +197,9 @@ public final class BuildRun {
             try {
                 files.computeIfAbsent(module.config().root(), root -> new HashMap<>())
                         .computeIfAbsent(
-                                Baselines.source(module.config()),
-                                file -> Baselines.read(file, module.config().frontEnd()));
+                                BaselineLookup.source(module.config()),
+                                file -> BaselineLookup.read(
+                                        file, module.config().frontEnd()));
             } catch (ConfigurationException wrong) {
                 if (modules.size() == 1) {
                     throw wrong;
@@ -211,7 +218,7 @@ public final class BuildRun {
     }
 
     /** {@code verdict} runs while the programs that it may need are still open. */
-    private void check(List<ModuleConfig> modules, Consumer<String> output, Consumer<Explanations> verdict) {
+    private void check(List<ModuleConfig> modules, Consumer<String> output, Consumer<AssumptionSearch> verdict) {
         try (Progress progress = new Progress(output, Progress.INTERVAL)) {
             readAndCheck(modules, progress, verdict);
         } catch (OutOfMemoryError exhausted) {
@@ -223,8 +230,8 @@ public final class BuildRun {
         }
     }
 
-    private void readAndCheck(List<ModuleConfig> modules, Progress progress, Consumer<Explanations> verdict) {
-        Explanations explanations = new Explanations();
+    private void readAndCheck(List<ModuleConfig> modules, Progress progress, Consumer<AssumptionSearch> verdict) {
+        AssumptionSearch explanations = new AssumptionSearch();
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         try (Build build = new Build(modules, acceptsAll)) {
             failures.putAll(build.failures());
@@ -237,15 +244,15 @@ public final class BuildRun {
             Set<String> groups = build.checked().stream()
                     .map(each -> each.module().tableGroup())
                     .collect(Collectors.toSet());
-            ProgramChecks checks = new ProgramChecks(build, today, progress);
+            CheckedPrograms checks = new CheckedPrograms(build, today, progress);
             for (Program program : build.programs()) {
                 if (groups.contains(program.tableGroup()) && !program.judged().isEmpty()) {
-                    ProgramChecks.Done done = checks.of(program);
+                    CheckedPrograms.Done done = checks.of(program);
                     Map<LoadedModule, ProgramCheck.Found> found = done.found();
                     progress.now("preparing the report");
                     hasTables |= !build.declarations(program).isEmpty();
                     List<JobStep> steps = done.check().steps(found);
-                    ModuleReports reporter = new ModuleReports(build, program, today);
+                    ReportCompletion reporter = new ReportCompletion(build, program, today);
                     found.forEach((module, own) -> add(
                             module,
                             () -> reporter.of(module, own)

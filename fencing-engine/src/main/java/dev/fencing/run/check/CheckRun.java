@@ -1,6 +1,8 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import dev.fencing.report.Report;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ModuleConfig;
 import java.util.List;
 import java.util.function.Consumer;
 

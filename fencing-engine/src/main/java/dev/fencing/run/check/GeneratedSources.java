@@ -1,18 +1,23 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.driver.ModuleConfig.Role;
+import dev.fencing.finding.Severity;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.java.JavaFile;
+import dev.fencing.input.java.Metamodels;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Printable;
 import dev.fencing.report.Report;
-import dev.fencing.rule.Severity;
-import dev.fencing.source.JavaFile;
-import dev.fencing.source.Metamodels;
-import dev.fencing.table.DeclarationException;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FindingOptions;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.FrontEnd.Option;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleConfig.Role;
+import dev.fencing.sql.tables.DeclarationException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,7 +136,7 @@ public record GeneratedSources(ModuleConfig module, Map<String, Path> files, Lis
         List<Path> locations =
                 Stream.concat(config.usual().stream(), files.values().stream()).toList();
         return module.with(
-                config.reading(locations, new Controls(config.controls().severities(), excludes)), Role.CHECKED);
+                config.reading(locations, new FindingOptions(config.controls().severities(), excludes)), Role.CHECKED);
     }
 
     private List<String> problems(Report report, Set<String> known) {

@@ -1,10 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import dev.fencing.input.PackedFiles;
-import dev.fencing.report.Counted;
+import dev.fencing.report.CountPhrases;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Printable;
 import dev.fencing.report.Report;
+import dev.fencing.run.config.CheckConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public final class UncheckedOutput {
         return files.isEmpty()
                 ? Optional.empty()
                 : Optional.of("These files are not checked, because they have no source, but Maven packs them: "
-                        + Printable.clean(Counted.list(files, MAX_SHOWN))
+                        + Printable.clean(CountPhrases.list(files, MAX_SHOWN))
                         + ". If you have deleted or renamed their sources, run mvn clean."
                         + " If the build generates them, name them in fencing.migrations or fencing.mappers.");
     }

@@ -3,6 +3,6 @@
  * the entry points, and each sub-package is a stage of a run. Internal API.
  */
 @NullMarked
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import org.jspecify.annotations.NullMarked;

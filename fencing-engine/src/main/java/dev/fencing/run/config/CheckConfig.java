@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Project;
@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 
 /**
- * The configuration of a {@link CheckRun}, independent of any build tool.
+ * The configuration of a {@code CheckRun}, independent of any build tool.
  *
  * @param root the folder that paths in reports are relative to
  * @param folder the project's or module's own folder: relative options are looked for here, then in {@code root}
@@ -40,14 +40,14 @@ public record CheckConfig(
         List<String> sources,
         List<Path> usual,
         Project project,
-        TableIndexes declaring,
+        ExternalDeclarations declaring,
         String dialect,
         OptionalInt release,
         String encoding,
         Optional<String> baseline,
         boolean complete,
         boolean allowEmpty,
-        Controls controls,
+        FindingOptions controls,
         FrontEnd frontEnd) {
 
     public CheckConfig {
@@ -63,9 +63,9 @@ public record CheckConfig(
     }
 
     /** Returns the test whether an exclude pattern matches a path, as reports show it. */
-    Predicate<String> exclusion() {
+    public Predicate<String> exclusion() {
         return controls.excludes().stream()
-                .map(pattern -> Controls.matching(pattern, root, folder))
+                .map(pattern -> FindingOptions.matching(pattern, root, folder))
                 .reduce(path -> false, Predicate::or);
     }
 
@@ -93,7 +93,7 @@ public record CheckConfig(
     }
 
     /** Returns a copy with other default locations and controls. */
-    CheckConfig reading(List<Path> locations, Controls others) {
+    public CheckConfig reading(List<Path> locations, FindingOptions others) {
         return new CheckConfig(
                 root,
                 folder,

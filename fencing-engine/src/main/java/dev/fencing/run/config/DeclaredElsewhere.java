@@ -1,8 +1,8 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableIndex;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableIndex;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +14,11 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** Reads the tables that other modules declare from the indexes in their jars and class folders. */
-final class DeclaredElsewhere {
+public final class DeclaredElsewhere {
 
     private DeclaredElsewhere() {}
 
-    static Declarations in(List<Path> places) {
+    public static Declarations in(List<Path> places) {
         Declarations declarations = Declarations.none();
         for (Path place : places) {
             Optional<String> index = index(place);

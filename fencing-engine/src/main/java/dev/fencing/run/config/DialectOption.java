@@ -1,10 +1,10 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
-import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.DialectByPath;
 import dev.fencing.input.format.DialectChoice;
-import dev.fencing.rule.parse.DialectChooser;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.run.config.FrontEnd.Option;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sqlrules.parse.DialectChooser;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public final class DialectOption {
 
     /** Suggests the dialect for an abbreviated name, or for a name with a version. */
     private static Optional<String> suggestion(String option) {
-        return Dialects.ids().stream()
+        return DialectNames.ids().stream()
                 .filter(id -> (option.length() > 3 && id.startsWith(option)) || option.startsWith(id))
                 .findFirst()
                 .map(id -> "unknown dialect '" + option + "'; write " + id + ".");

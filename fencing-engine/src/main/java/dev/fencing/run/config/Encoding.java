@@ -1,6 +1,6 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
-import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.run.config.FrontEnd.Option;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;

@@ -1,7 +1,7 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
-import dev.fencing.sql.dialect.Drivers;
-import dev.fencing.table.Declarations;
+import dev.fencing.sql.syntax.dialect.Drivers;
+import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +16,10 @@ import java.util.Optional;
  * @param unresolved the libraries whose jars are missing, as {@code groupId:artifactId}
  * @param drivers the databases for which the module has a production driver
  */
-public record TableIndexes(
+public record ExternalDeclarations(
         List<Path> built, List<Path> others, Declarations configured, List<String> unresolved, List<String> drivers) {
 
-    public TableIndexes {
+    public ExternalDeclarations {
         built = List.copyOf(built);
         others = List.copyOf(others);
         unresolved = List.copyOf(unresolved);
@@ -27,7 +27,7 @@ public record TableIndexes(
     }
 
     /** Assumes that every driver among the libraries is used in production. */
-    public TableIndexes(List<Path> built, List<Path> others, Declarations configured, List<String> unresolved) {
+    public ExternalDeclarations(List<Path> built, List<Path> others, Declarations configured, List<String> unresolved) {
         this(
                 built,
                 others,
@@ -36,24 +36,24 @@ public record TableIndexes(
                 Drivers.among(others.stream().map(Path::toString)));
     }
 
-    public TableIndexes(List<Path> built, List<Path> others) {
+    public ExternalDeclarations(List<Path> built, List<Path> others) {
         this(built, others, Declarations.none(), List.of());
     }
 
-    public static TableIndexes none() {
-        return new TableIndexes(List.of(), List.of());
+    public static ExternalDeclarations none() {
+        return new ExternalDeclarations(List.of(), List.of());
     }
 
     /** Returns what any of some modules sees. */
-    public static TableIndexes of(List<TableIndexes> modules) {
-        return new TableIndexes(
+    public static ExternalDeclarations of(List<ExternalDeclarations> modules) {
+        return new ExternalDeclarations(
                 modules.stream().flatMap(each -> each.built.stream()).distinct().toList(),
                 modules.stream()
                         .flatMap(each -> each.others.stream())
                         .distinct()
                         .toList(),
                 modules.stream()
-                        .map(TableIndexes::configured)
+                        .map(ExternalDeclarations::configured)
                         .reduce(Declarations.none(), (all, next) -> all.and(next.without(all))),
                 List.of(),
                 modules.stream()

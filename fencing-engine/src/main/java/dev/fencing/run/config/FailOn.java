@@ -1,9 +1,9 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.report.Counted;
+import dev.fencing.finding.Severity;
+import dev.fencing.report.CountPhrases;
 import dev.fencing.report.Report;
-import dev.fencing.rule.Severity;
+import dev.fencing.run.config.FrontEnd.Option;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,8 +33,8 @@ public enum FailOn {
                 .map(rule -> rule.getValue() + " " + rule.getKey())
                 .toList();
         String what = this == ERROR
-                ? Counted.of(report.errors(), "error")
-                : Counted.of(report.errors() + report.warnings(), "finding");
+                ? CountPhrases.of(report.errors(), "error")
+                : CountPhrases.of(report.errors() + report.warnings(), "finding");
         String findings = what + " (" + String.join(", ", counts) + ")";
         if (this == ERROR || report.stale().isEmpty()) {
             return findings;

@@ -1,13 +1,13 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
-import dev.fencing.driver.FrontEnd.Option;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Glob;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.report.Overrides;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.run.config.FrontEnd.Option;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  * @param severities the severities that differ from the default, by rule id
  * @param excludes Ant-style patterns, relative to the module or to the root of the build
  */
-public record Controls(Map<String, Severity> severities, List<String> excludes) {
+public record FindingOptions(Map<String, Severity> severities, List<String> excludes) {
 
-    public static final Controls NONE = new Controls(Map.of(), List.of());
+    public static final FindingOptions NONE = new FindingOptions(Map.of(), List.of());
 
-    public Controls {
+    public FindingOptions {
         severities = Map.copyOf(severities);
         excludes = List.copyOf(excludes);
     }
@@ -37,7 +37,7 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
      * @param severities entries such as {@code UnreadInput:error}; the last one for a rule applies
      * @throws ConfigurationException if a rule or severity is unknown, or an entry is malformed
      */
-    public static Controls parse(List<String> severities, List<String> excludes) {
+    public static FindingOptions parse(List<String> severities, List<String> excludes) {
         Map<String, Severity> changed = new HashMap<>();
         for (String entry : severities) {
             String[] parts = entry.split("[:=]", -1);
@@ -55,7 +55,7 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
             throw new ConfigurationException(
                     Option.EXCLUDES, "has an empty entry: write a pattern such as **/data.sql.");
         }
-        return new Controls(
+        return new FindingOptions(
                 changed, excludes.stream().map(String::strip).distinct().toList());
     }
 
@@ -112,6 +112,6 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
 
     private static ConfigurationException invalid(String problem, String value, String fix) {
         return new ConfigurationException(
-                Option.SEVERITIES, "has " + problem + " '" + Shown.of(value) + "': " + fix + ".");
+                Option.SEVERITIES, "has " + problem + " '" + ShownText.of(value) + "': " + fix + ".");
     }
 }

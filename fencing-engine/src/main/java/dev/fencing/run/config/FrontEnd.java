@@ -1,8 +1,8 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
+import dev.fencing.finding.Rule;
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Report;
-import dev.fencing.rule.Rule;
 import java.util.List;
 
 /** How the user started a check. Messages take the names of options and commands from it. */

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Explains a check that did not fit in the heap. */
-final class HeapLimit {
+public final class HeapLimit {
 
     private static final int MEGABYTE = 1_048_576;
 
     private HeapLimit() {}
 
-    static ConfigurationException exceeded(List<CheckConfig> modules) {
+    public static ConfigurationException exceeded(List<CheckConfig> modules) {
         String largest = modules.stream()
                 .flatMap(HeapLimit::files)
                 .max(Comparator.comparingLong(file -> file.toFile().length()))
@@ -29,6 +29,6 @@ final class HeapLimit {
 
     private static Stream<Path> files(CheckConfig config) {
         InputLedger ledger = config.newLedger();
-        return Locations.of(config).stream().flatMap(location -> FileTree.of(location, ledger).stream());
+        return InputPaths.of(config).stream().flatMap(location -> FileTree.of(location, ledger).stream());
     }
 }

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.ReportPath;
@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Resolves the configured files and folders, and the default ones that exist. */
-public final class Locations {
+public final class InputPaths {
 
-    private Locations() {}
+    private InputPaths() {}
 
     public static List<Location> of(CheckConfig config) {
         List<Location> locations = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class Locations {
             return fromRoot;
         }
         String where = file.equals(fromRoot) ? "" : " in " + config.folder();
-        throw new ConfigurationException("The option " + option + " names '" + Shown.of(name)
+        throw new ConfigurationException("The option " + option + " names '" + ShownText.of(name)
                 + "', which does not exist" + where + ": " + correction(name));
     }
 
@@ -63,8 +63,8 @@ public final class Locations {
         try {
             return ReportPath.resolve(folder, name.strip()).normalize();
         } catch (InvalidPathException e) {
-            throw new ConfigurationException(
-                    "The option " + option + " names '" + Shown.of(name) + "', which is not a valid path: correct it.");
+            throw new ConfigurationException("The option " + option + " names '" + ShownText.of(name)
+                    + "', which is not a valid path: correct it.");
         }
     }
 }

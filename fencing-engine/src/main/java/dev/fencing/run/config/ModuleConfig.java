@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import java.util.Set;
 
@@ -63,7 +63,7 @@ public record ModuleConfig(
         return with(config.withDefaultInputs(), checked() ? Role.APART : role);
     }
 
-    ModuleConfig with(CheckConfig changed, Role as) {
+    public ModuleConfig with(CheckConfig changed, Role as) {
         return new ModuleConfig(name, changed, tableGroup, uses, usesInTests, as, lacksModules, lacksRuntime);
     }
 }

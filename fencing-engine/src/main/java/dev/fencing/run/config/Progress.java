@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import dev.fencing.report.Printable;
 import java.time.Duration;
@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 /** Prints what a check is doing at fixed intervals, so that short runs stay quiet and long ones do not seem to hang. */
 public final class Progress implements AutoCloseable {
 
-    static final Duration INTERVAL = Duration.ofSeconds(10);
+    public static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final Timer timer = new Timer("fencing-progress", true);
     private volatile String activity = "reading files";
 
-    Progress(Consumer<String> output, Duration interval) {
+    public Progress(Consumer<String> output, Duration interval) {
         long start = System.nanoTime();
         timer.schedule(
                 new TimerTask() {
@@ -37,8 +37,8 @@ public final class Progress implements AutoCloseable {
     /** Returns a callback for the start of each of {@code total} files. */
     public Consumer<String> counting(String noun, int total) {
         AtomicInteger started = new AtomicInteger();
-        return path -> now(
-                "checking " + noun + " " + started.incrementAndGet() + " of " + total + " (" + Shown.of(path) + ")");
+        return path -> now("checking " + noun + " " + started.incrementAndGet() + " of " + total + " ("
+                + ShownText.of(path) + ")");
     }
 
     @Override

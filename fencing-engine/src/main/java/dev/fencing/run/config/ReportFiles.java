@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import dev.fencing.report.BuildReport;
 import dev.fencing.report.Coverage;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * @param junit empty unless it is configured
  */
-public record Outputs(Path sarif, Path html, Optional<Path> junit, SarifReport.Options sarifOptions) {
+public record ReportFiles(Path sarif, Path html, Optional<Path> junit, SarifReport.Options sarifOptions) {
 
     /**
      * Writes a report to each file.

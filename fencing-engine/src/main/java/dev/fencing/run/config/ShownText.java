@@ -1,11 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 /** Shortens and cleans a user's text for a message. */
-public final class Shown {
+public final class ShownText {
 
     private static final int LONGEST = 120;
 
-    private Shown() {}
+    private ShownText() {}
 
     public static String of(String text) {
         String clean = text.replaceAll("\\p{Cntrl}", "?");

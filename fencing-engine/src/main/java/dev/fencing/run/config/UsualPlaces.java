@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import java.io.IOException;
 import java.nio.file.Files;

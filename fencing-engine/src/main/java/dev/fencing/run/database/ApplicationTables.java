@@ -1,9 +1,9 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.read.LoadedModule;
 import dev.fencing.input.Inputs;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ModuleConfig;
 import dev.fencing.runtime.internal.startup.LeaseTableSetup;
 import java.sql.SQLException;
 import java.util.List;
@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds a table as the application does, if it is not in the schema of the operator's connection. */
-record ConfiguredTables(LiveDatabase database, List<Inputs> modules) {
+record ApplicationTables(LiveDatabase database, List<Inputs> modules) {
 
-    static ConfiguredTables of(List<ModuleConfig> modules, LiveDatabase database) {
-        return new ConfiguredTables(
+    static ApplicationTables of(List<ModuleConfig> modules, LiveDatabase database) {
+        return new ApplicationTables(
                 database,
                 modules.stream()
                         .filter(ModuleConfig::checked)

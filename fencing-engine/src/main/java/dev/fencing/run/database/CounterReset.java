@@ -1,4 +1,4 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
 import dev.fencing.runtime.JobAccess;
 import dev.fencing.runtime.JobTable;

@@ -1,33 +1,33 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
-import dev.fencing.database.EpochColumns;
-import dev.fencing.database.LiveGuards;
-import dev.fencing.database.LiveSchema;
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.complete.ClaimColumns;
-import dev.fencing.driver.complete.MissingEpochColumns;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.DeclaredNames;
-import dev.fencing.driver.read.NamedCounters;
-import dev.fencing.driver.read.SequenceEpochs;
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.ObservedWrites;
-import dev.fencing.report.Counted;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.ObservedWrites;
+import dev.fencing.database.live.EpochColumns;
+import dev.fencing.database.live.LiveGuards;
+import dev.fencing.database.live.LiveSchema;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Migration;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.report.CountPhrases;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.GuardStatus;
 import dev.fencing.report.Overrides;
 import dev.fencing.report.Report;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Migration;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.result.Results;
-import dev.fencing.schema.Schema;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.check.complete.ClaimColumns;
+import dev.fencing.run.check.complete.MissingEpochColumns;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.DeclaredNames;
+import dev.fencing.run.check.read.NamedCounters;
+import dev.fencing.run.check.read.SequenceEpochs;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.temporal.ChronoUnit;
@@ -91,10 +91,10 @@ public final class DatabaseRun {
         LiveCounters counters = LiveCounters.read(connection, live, build);
         // The definitions have no order, so they are checked as one migration, in their final state.
         List<Migration> all = List.of(new Migration("database", live.sources()));
-        SqlChecker checker = new SqlChecker(declarations);
+        SqlRules checker = new SqlRules(declarations);
         Schema schema = checker.schemaAfter(all);
         List<Finding> columns = EpochColumns.check(live, schema);
-        CheckResult history = Results.filter(
+        CheckResult history = ResultFilters.filter(
                 checker.history(all, Optional.empty()), finding -> true, site -> site.status() != WriteSite.Status.OLD);
         // A nullable epoch of a claim table is reported once, at its column.
         List<Finding> others = history.findings().stream()
@@ -157,7 +157,7 @@ public final class DatabaseRun {
     private static String line(LiveGuards.Writes writes) {
         return "  " + writes.operation() + " by " + writes.user()
                 + writes.client().map(client -> " from " + client).orElse("")
-                + (writes.shared() ? " and by others" : "") + ": " + Counted.of(writes.count(), writes.unit())
+                + (writes.shared() ? " and by others" : "") + ": " + CountPhrases.of(writes.count(), writes.unit())
                 + ", last at " + writes.last().truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -1,9 +1,9 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.NamedCounters;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.NamedCounters;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ModuleConfig;
 import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.FencedRows;
 import dev.fencing.runtime.JobAccess;
@@ -14,9 +14,9 @@ import dev.fencing.runtime.UnsupportedDatabaseException;
 import dev.fencing.runtime.internal.job.JobStatus;
 import dev.fencing.runtime.internal.operations.EpochReset;
 import dev.fencing.runtime.internal.operations.JobOperations;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -43,7 +43,7 @@ public final class EpochResetRun {
             Set.of(JobStatus.State.RUNNING, JobStatus.State.UNFINISHED, JobStatus.State.BLOCKED);
 
     private final LiveDatabase database;
-    private final ConfiguredTables tables;
+    private final ApplicationTables tables;
     private final ResetPrivileges privileges;
     private final List<String> lines = new ArrayList<>();
     private final List<JobTable> jobTables = new ArrayList<>();
@@ -52,7 +52,7 @@ public final class EpochResetRun {
     private final Set<String> missingPrivileges = new LinkedHashSet<>();
     private boolean isComplete = true;
 
-    private EpochResetRun(ConfiguredTables tables) {
+    private EpochResetRun(ApplicationTables tables) {
         this.database = tables.database();
         this.tables = tables;
         this.privileges = new ResetPrivileges(database);
@@ -70,7 +70,7 @@ public final class EpochResetRun {
             LeaseSettings settings,
             Optional<String> gap,
             boolean applies) {
-        EpochResetRun run = new EpochResetRun(ConfiguredTables.of(modules, database));
+        EpochResetRun run = new EpochResetRun(ApplicationTables.of(modules, database));
         try (Build build = Build.complete(modules)) {
             long distance = gap.map(Long::valueOf).orElse(GAP);
             NamedCounters named = DatabaseRun.counters(build);

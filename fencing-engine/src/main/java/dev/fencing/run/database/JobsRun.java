@@ -1,7 +1,7 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.ModuleConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ModuleConfig;
 import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.LeaseKeeper;
@@ -48,7 +48,7 @@ public record JobsRun(
                     "The options stop and until belong to the action pause: set the action to pause, or to stop if you only want to stop the current run.");
         }
         try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(
-                database, settings.leaseTable(ConfiguredTables.of(modules, database), name -> Optional.empty())))) {
+                database, settings.leaseTable(ApplicationTables.of(modules, database), name -> Optional.empty())))) {
             JobOperations jobs = JobOperations.of(keeper);
             if (action.equals("list")) {
                 return new Result(true, list(jobs));

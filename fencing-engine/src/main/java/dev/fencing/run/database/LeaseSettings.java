@@ -1,10 +1,10 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
-import dev.fencing.driver.ConfigurationException;
+import dev.fencing.database.migrations.LeaseTable;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.MigrationTools;
 import dev.fencing.input.config.Setting;
-import dev.fencing.migration.LeaseTable;
+import dev.fencing.run.config.ConfigurationException;
 import dev.fencing.runtime.JobTable;
 import java.sql.SQLException;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record LeaseSettings(Optional<String> table, Optional<String> counters) {
 
     /** @param inSources finds the counter with which the sources build a job table */
-    JobTable leaseTable(ConfiguredTables tables, Function<String, Optional<String>> inSources) throws SQLException {
+    JobTable leaseTable(ApplicationTables tables, Function<String, Optional<String>> inSources) throws SQLException {
         List<MigrationTools> tools =
                 tables.modules().stream().map(Inputs::tools).toList();
         String name = table.or(() -> configured(tools, "lease-table", MigrationTools::leaseTable))
@@ -33,7 +33,7 @@ public record LeaseSettings(Optional<String> table, Optional<String> counters) {
         return located(name, counter, tables).build();
     }
 
-    static JobTable.Builder located(String name, Optional<String> counter, ConfiguredTables tables)
+    static JobTable.Builder located(String name, Optional<String> counter, ApplicationTables tables)
             throws SQLException {
         // Validate the names before they are used in SQL.
         JobTable.Builder named = JobTable.newBuilder(name);

@@ -1,7 +1,7 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.Driver;

@@ -1,4 +1,4 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
 import dev.fencing.runtime.internal.jdbc.Dialect;
 import dev.fencing.runtime.internal.jdbc.Failures;

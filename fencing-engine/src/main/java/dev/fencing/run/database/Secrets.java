@@ -1,4 +1,4 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

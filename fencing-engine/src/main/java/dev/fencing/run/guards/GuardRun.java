@@ -1,16 +1,16 @@
-package dev.fencing.guard.run;
+package dev.fencing.run.guards;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.DeclaredNames;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardScript;
-import dev.fencing.guard.GuardedTable;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardScript;
+import dev.fencing.database.guards.GuardedTable;
 import dev.fencing.input.names.RealNames;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.DeclaredNames;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -45,7 +45,7 @@ public final class GuardRun {
         }
     }
 
-    private static GuardScript of(Build build, LoadedModule module, Dependencies dependencies, GuardMode mode) {
+    private static GuardScript of(Build build, LoadedModule module, RuntimeLibraries dependencies, GuardMode mode) {
         CheckConfig config = module.config();
         List<String> dialects = dependencies.dialects(config.dialect());
         if (dialects.stream().filter(dialect -> !dialect.equals("h2")).count() > 1) {

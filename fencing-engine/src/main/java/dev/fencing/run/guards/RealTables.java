@@ -1,17 +1,17 @@
-package dev.fencing.guard.run;
+package dev.fencing.run.guards;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.input.file.Step;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.migrations.MigrationTarget;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.flyway.FlywayLayout;
 import dev.fencing.input.names.RealName;
 import dev.fencing.input.names.RealNames;
-import dev.fencing.input.names.Resolution;
-import dev.fencing.migration.MigrationTarget;
+import dev.fencing.input.names.TableLookupResult;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.config.ConfigurationException;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Identifier;
-import dev.fencing.table.Spelling;
+import dev.fencing.sql.tables.Identifier;
+import dev.fencing.sql.tables.Spelling;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,9 +26,9 @@ import java.util.stream.Stream;
  * @param schemas for a dialect, the alternative sequences of migrations or scripts that create the tables
  * @param excluded the paths of the scripts that count only for a table that no other creates
  */
-public record RealTables(RealNames names, Function<String, List<List<Step>>> schemas, Set<String> excluded) {
+public record RealTables(RealNames names, Function<String, List<List<MigrationStep>>> schemas, Set<String> excluded) {
 
-    public static RealTables ofMigrations(RealNames names, List<List<Step>> histories) {
+    public static RealTables ofMigrations(RealNames names, List<List<MigrationStep>> histories) {
         return new RealTables(names, dialect -> histories, Set.of());
     }
 
@@ -45,7 +45,7 @@ public record RealTables(RealNames names, Function<String, List<List<Step>>> sch
     }
 
     /** Returns the scripts that may create tables on a database: all but Fencing's own and those named for another. */
-    static List<List<Step>> scriptsFor(String dialect, List<SqlSource> scripts) {
+    static List<List<MigrationStep>> scriptsFor(String dialect, List<SqlSource> scripts) {
         List<SqlSource> own = scripts.stream()
                 .filter(script -> database(script).filter(dialect::equals).isPresent() && !isGenerated(script))
                 .toList();
@@ -62,7 +62,7 @@ public record RealTables(RealNames names, Function<String, List<List<Step>>> sch
 
     /** Returns a message if no statement creates the table on this database. */
     public Optional<String> missing(GuardedTable table, String dialect) {
-        return find(table, dialect) instanceof Resolution.Missing missing
+        return find(table, dialect) instanceof TableLookupResult.Missing missing
                 ? Optional.of(missing.message())
                 : Optional.empty();
     }
@@ -74,19 +74,20 @@ public record RealTables(RealNames names, Function<String, List<List<Step>>> sch
      * @throws ConfigurationException if several tables match
      */
     public GuardedTable place(GuardedTable table, String dialect, boolean standalone) {
-        Resolution resolution = find(table, dialect);
-        if (resolution instanceof Resolution.Ambiguous ambiguous) {
+        TableLookupResult resolution = find(table, dialect);
+        if (resolution instanceof TableLookupResult.Ambiguous ambiguous) {
             throw new ConfigurationException(ambiguous.message() + " Nothing was written.");
         }
-        RealName found =
-                resolution instanceof Resolution.Found one ? one.name() : ((Resolution.Missing) resolution).assumed();
+        RealName found = resolution instanceof TableLookupResult.Found one
+                ? one.name()
+                : ((TableLookupResult.Missing) resolution).assumed();
         RealName real = standalone ? found.qualified() : found;
         Optional<String> exact = real.spelling(table.spelling()).table();
         boolean isAlias = !real.name().name().equals(table.name().name());
         GuardedTable named = isAlias ? table.named(real.name().name()) : table;
         GuardedTable placed = named.at(real.schema().map(schema -> sql(schema, real)), exact);
         // With DATABASE_TO_UPPER=FALSE, H2 keeps the case of an unquoted name.
-        return exact.isEmpty() && dialect.equals("h2") && resolution instanceof Resolution.Found
+        return exact.isEmpty() && dialect.equals("h2") && resolution instanceof TableLookupResult.Found
                 ? placed.writtenAs(real.table().text())
                 : placed;
     }
@@ -99,13 +100,14 @@ public record RealTables(RealNames names, Function<String, List<List<Step>>> sch
         return new RealName(table.dialect(), Optional.empty(), safe, Optional.empty()).sql();
     }
 
-    private Resolution find(GuardedTable table, String dialect) {
-        List<List<Step>> all = schemas.apply(dialect);
-        List<List<Step>> included = all.stream()
-                .filter(history -> Step.textsOf(List.of(history)).noneMatch(text -> excluded.contains(text.path())))
+    private TableLookupResult find(GuardedTable table, String dialect) {
+        List<List<MigrationStep>> all = schemas.apply(dialect);
+        List<List<MigrationStep>> included = all.stream()
+                .filter(history ->
+                        MigrationStep.textsOf(List.of(history)).noneMatch(text -> excluded.contains(text.path())))
                 .toList();
-        Resolution found = names.find(table.name(), dialect, included);
-        return found instanceof Resolution.Missing && included.size() < all.size()
+        TableLookupResult found = names.find(table.name(), dialect, included);
+        return found instanceof TableLookupResult.Missing && included.size() < all.size()
                 ? names.find(table.name(), dialect, all)
                 : found;
     }

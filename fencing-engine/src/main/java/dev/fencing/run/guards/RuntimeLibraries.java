@@ -1,9 +1,9 @@
-package dev.fencing.guard.run;
+package dev.fencing.run.guards;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.sql.dialect.Drivers;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.sql.syntax.dialect.Drivers;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  * @param declared those that a POM names, in any profile
  * @param resolved those on the class path, including transitive ones
  */
-public record Dependencies(List<Library> declared, List<Library> resolved) {
+public record RuntimeLibraries(List<Library> declared, List<Library> resolved) {
 
-    public static final Dependencies NONE = new Dependencies(List.of(), List.of());
+    public static final RuntimeLibraries NONE = new RuntimeLibraries(List.of(), List.of());
 
     private static final String H2 = "h2";
 
@@ -27,8 +27,8 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
     public record Library(String groupId, String artifactId, boolean testOnly) {}
 
     /** Identifies libraries by the names that Maven and Gradle give their jars, where no POM describes them. */
-    public static Dependencies ofJars(List<Path> main, List<Path> test) {
-        return new Dependencies(
+    public static RuntimeLibraries ofJars(List<Path> main, List<Path> test) {
+        return new RuntimeLibraries(
                 main.stream().map(jar -> library(jar, false)).toList(),
                 test.stream()
                         .map(jar -> library(jar, true))

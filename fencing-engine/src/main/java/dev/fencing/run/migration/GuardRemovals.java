@@ -1,12 +1,12 @@
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.migration.run.MigrationTargets.Candidate;
 import dev.fencing.report.Printable;
-import dev.fencing.table.TableName;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.migration.TargetChoice.Candidate;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,7 +60,7 @@ final class GuardRemovals {
     List<String> decide(List<Candidate> targets, List<Candidate> abandoned) {
         List<TableName> undeclared = Stream.concat(targets.stream(), abandoned.stream())
                 .flatMap(place ->
-                        MigrationTargets.guarded(place.applied("")).stream().filter(gone(place)))
+                        TargetChoice.guarded(place.applied("")).stream().filter(gone(place)))
                 .distinct()
                 .toList();
         for (TableName named : options.removed()) {

@@ -1,12 +1,12 @@
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.driver.Shown;
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.migration.ModeChoice;
-import dev.fencing.table.TableName;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.migrations.ModeChoice;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd.Option;
+import dev.fencing.run.config.ShownText;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,7 +66,7 @@ public record MigrationOptions(
                         .findFirst()
                         .orElseThrow(() -> new ConfigurationException(
                                 Option.GUARD_MODE,
-                                "is '" + Shown.of(given)
+                                "is '" + ShownText.of(given)
                                         + "': use observe or enforce, or none for a migration without guards.")));
     }
 
@@ -94,11 +94,11 @@ public record MigrationOptions(
     static ConfigurationException unguarded(String table) {
         return new ConfigurationException(
                 Option.REMOVE_GUARDS,
-                "names '" + Shown.of(table) + "', which has no guards or is still declared: correct or remove it.");
+                "names '" + ShownText.of(table) + "', which has no guards or is still declared: correct or remove it.");
     }
 
     private static ConfigurationException undeclared(Option option, String table) {
         return new ConfigurationException(
-                option, "names '" + Shown.of(table) + "', which is not a declared table: correct or remove it.");
+                option, "names '" + ShownText.of(table) + "', which is not a declared table: correct or remove it.");
     }
 }

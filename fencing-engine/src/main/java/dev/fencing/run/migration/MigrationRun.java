@@ -1,35 +1,35 @@
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.Shown;
-import dev.fencing.driver.complete.ForeignDeclarations;
-import dev.fencing.driver.complete.RefusedWrites;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.DeclaredNames;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.NamedCounters;
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardState;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.guard.run.RealTables;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardState;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.migrations.GuardChanges;
+import dev.fencing.database.migrations.LeaseTable;
+import dev.fencing.database.migrations.LiquibaseTarget;
+import dev.fencing.database.migrations.MigrationTarget;
+import dev.fencing.database.migrations.PendingChanges;
+import dev.fencing.database.migrations.PlainScriptTarget;
+import dev.fencing.finding.Finding;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.FileTree;
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.names.RealNames;
-import dev.fencing.migration.Changes;
-import dev.fencing.migration.GuardChanges;
-import dev.fencing.migration.LeaseTable;
-import dev.fencing.migration.LiquibaseTarget;
-import dev.fencing.migration.MigrationTarget;
-import dev.fencing.migration.PlainScriptTarget;
-import dev.fencing.migration.run.MigrationTargets.Candidate;
-import dev.fencing.migration.run.MigrationTargets.Loaded;
 import dev.fencing.report.Printable;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.run.check.complete.ForeignDeclarations;
+import dev.fencing.run.check.complete.RefusedWrites;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.DeclaredNames;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.NamedCounters;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.ShownText;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.RealTables;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.migration.TargetChoice.Candidate;
+import dev.fencing.run.migration.TargetChoice.Loaded;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -137,9 +137,9 @@ public final class MigrationRun {
         run.modules.forEach(MigrationRun::requireReadableSettings);
         run.modules.forEach(MigrationRun::requireReadableMigrations);
         run.modules.forEach(run::noteUnreadDeclarations);
-        List<Candidate> targets = MigrationTargets.in(run.modules);
+        List<Candidate> targets = TargetChoice.in(run.modules);
         boolean wantsGuards = options.modes().wantsGuards();
-        List<Candidate> abandoned = wantsGuards ? MigrationTargets.abandoned(run.modules, targets) : List.of();
+        List<Candidate> abandoned = wantsGuards ? TargetChoice.abandoned(run.modules, targets) : List.of();
         // Whoever asks for a mode expects to keep the guards.
         boolean declaresNothing =
                 run.modules.stream().allMatch(each -> each.declarations().isEmpty());
@@ -161,7 +161,7 @@ public final class MigrationRun {
                 && !run.modules.stream()
                         .flatMap(each -> each.declared().stream())
                         .allMatch(GuardedTable::requestsMayWrite)) {
-            run.steps.addAll(IndirectWriters.in(
+            run.steps.addAll(NewlyRefusedCode.in(
                     modules.stream().map(BuildModule::module).toList(),
                     run.modules,
                     !options.modes().mode().equals(Optional.of(GuardMode.OBSERVE))));
@@ -250,7 +250,8 @@ public final class MigrationRun {
             // Such a script can be run repeatedly, and MySQL cannot add a column only if it is missing.
             for (String dialect : dialects) {
                 tables.stream()
-                        .flatMap(table -> Changes.addEpochColumns(dialect, real.place(table, dialect, true)).stream())
+                        .flatMap(table ->
+                                PendingChanges.addEpochColumns(dialect, real.place(table, dialect, true)).stream())
                         .forEach(statement -> steps.add("The script adds no column. Unless the table has this one, add"
                                 + " it to your schema, and run first: " + statement));
             }
@@ -261,8 +262,8 @@ public final class MigrationRun {
             }
         }
         String leaseTable = leaseTable(target, all);
-        List<Changes> changes = dialects.stream()
-                .map(dialect -> Changes.of(
+        List<PendingChanges> changes = dialects.stream()
+                .map(dialect -> PendingChanges.of(
                         dialect,
                         tables.stream()
                                 .map(table -> real.place(table, dialect, target.target() instanceof PlainScriptTarget))
@@ -336,7 +337,7 @@ public final class MigrationRun {
         }
         String tool = target.target() instanceof LiquibaseTarget ? "liquibase" : "flyway";
         for (Loaded each : modules) {
-            Dependencies libraries = each.dependencies().get();
+            RuntimeLibraries libraries = each.dependencies().get();
             if (module.hasDatabaseOf(each)
                     && libraries.hasH2()
                     && !new MigrationsOnH2(tool, each.config()).areSwitchedOff(!libraries.hasH2OutsideTests())) {
@@ -347,7 +348,8 @@ public final class MigrationRun {
     }
 
     /** The runtime creates no counter, no epoch column and no lease table of another name. */
-    private static boolean runtimeCanCreate(String leaseTable, List<GuardedTable> tables, List<Changes> changes) {
+    private static boolean runtimeCanCreate(
+            String leaseTable, List<GuardedTable> tables, List<PendingChanges> changes) {
         return leaseTable.substring(leaseTable.indexOf('.') + 1).equals(LeaseTable.DEFAULT_NAME)
                 && tables.stream().allMatch(table -> table.order() == GuardedTable.Order.TRANSACTION)
                 && changes.stream()
@@ -366,18 +368,18 @@ public final class MigrationRun {
 
     private void planRemoval(Candidate target, LocalDateTime now) {
         Loaded module = target.in();
-        List<Changes> changes = dialects(target).stream()
-                .map(dialect -> Changes.removal(dialect, removals.gone(target), target.applied(dialect)))
+        List<PendingChanges> changes = dialects(target).stream()
+                .map(dialect -> PendingChanges.removal(dialect, removals.gone(target), target.applied(dialect)))
                 .toList();
         MigrationTarget.Plan plan = describe(target, changes, now);
         files.putAll(plan.files());
         steps.addAll(plan.steps());
-        if (MigrationTargets.guarded(target.applied("")).stream().allMatch(removals.gone(target))) {
+        if (TargetChoice.guarded(target.applied("")).stream().allMatch(removals.gone(target))) {
             deployment.addAll(RolloutSteps.afterRemoval(changes, module.config().frontEnd()));
         }
     }
 
-    private MigrationTarget.Plan describe(Candidate target, List<Changes> changes, LocalDateTime now) {
+    private MigrationTarget.Plan describe(Candidate target, List<PendingChanges> changes, LocalDateTime now) {
         MigrationTarget.Plan plan = target.target().plan(changes, now);
         plan.files().keySet().forEach(file -> messages.add("Wrote " + target.shown(file)));
         changes.forEach(each -> messages.add(
@@ -411,7 +413,7 @@ public final class MigrationRun {
                 countersByGroup.get(module.module().module().tableGroup()));
     }
 
-    private void noteCounters(Candidate target, List<GuardedTable> own, Changes changes) {
+    private void noteCounters(Candidate target, List<GuardedTable> own, PendingChanges changes) {
         List<GuardedTable> elsewhere = modules.stream()
                 .flatMap(each -> each.declared().stream()
                         .filter(table -> !own.contains(table) || !each.hasDatabaseOf(target.in())))
@@ -457,7 +459,7 @@ public final class MigrationRun {
         if (problems.size() < dialects.size()) {
             return;
         }
-        List<List<Step>> histories = target.target().histories();
+        List<List<MigrationStep>> histories = target.target().histories();
         boolean isGuardedAlready = GuardChanges.after(histories)
                 .anyMatch(state -> state.mode(table.name()).isPresent());
         if (isGuardedAlready) {
@@ -502,7 +504,7 @@ public final class MigrationRun {
         if (!LeaseTable.isName(name)) {
             throw new ConfigurationException(
                     setting.orElseThrow().origin().file().path()
-                            + " sets fencing.runtime.lease-table to '" + Shown.of(name)
+                            + " sets fencing.runtime.lease-table to '" + ShownText.of(name)
                             + "', which is not a plain table name: write one, or give the variable a default.");
         }
         return name;

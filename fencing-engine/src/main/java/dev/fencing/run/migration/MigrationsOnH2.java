@@ -1,14 +1,14 @@
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.input.config.ConfigSources;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.file.ReportPath;
+import dev.fencing.java.values.strings.BootValues;
+import dev.fencing.run.config.CheckConfig;
 import dev.fencing.sql.SqlFiles;
-import dev.fencing.text.BootValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

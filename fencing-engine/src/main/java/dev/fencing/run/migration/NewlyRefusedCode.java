@@ -1,19 +1,19 @@
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
-import dev.fencing.driver.BuildRun;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.find.IndirectCheck;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.migration.check.MigrationCheck;
-import dev.fencing.migration.run.MigrationTargets.Loaded;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.histories.MigrationCheck;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.Rule;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.schema.Schema;
+import dev.fencing.run.check.BuildRun;
+import dev.fencing.run.check.find.IndirectCheck;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.migration.TargetChoice.Loaded;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sqlrules.check.SqlRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names the code that new guards will refuse, also where its statements do not name a guarded table. */
-final class IndirectWriters {
+final class NewlyRefusedCode {
 
-    private IndirectWriters() {}
+    private NewlyRefusedCode() {}
 
     /** Returns the steps for the user. There are none if all such code is in a fenced job or a non-job writer. */
     static List<String> in(List<ModuleConfig> build, List<Loaded> checked, boolean enforces) {
@@ -42,7 +42,7 @@ final class IndirectWriters {
                 .map(ModuleConfig::name)
                 .filter(run::hasReport)
                 .map(run::report)
-                .flatMap(IndirectWriters::findings)
+                .flatMap(NewlyRefusedCode::findings)
                 .filter(each -> !unguarded.contains(each.finding().table().orElse("")))
                 .toList();
         List<String> lines = findings.stream()
@@ -67,7 +67,7 @@ final class IndirectWriters {
     }
 
     private static boolean hasParents(Loaded module, List<LoadedModule> all) {
-        SqlChecker checker = new SqlChecker(module.declarations());
+        SqlRules checker = new SqlRules(module.declarations());
         Schema schema = new MigrationCheck(module.inputs(), checker).schema();
         return !IndirectCheck.of(all, module.declarations(), checker, schema).isEmpty();
     }

@@ -1,12 +1,12 @@
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.ModeTable;
-import dev.fencing.migration.Changes;
-import dev.fencing.migration.GuardChanges.Transition;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.guards.ModeTable;
+import dev.fencing.database.migrations.GuardChanges.Transition;
+import dev.fencing.database.migrations.PendingChanges;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.FrontEnd.Option;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ final class RolloutSteps {
 
     private RolloutSteps() {}
 
-    static List<String> after(List<Changes> changes, FrontEnd frontEnd) {
+    static List<String> after(List<PendingChanges> changes, FrontEnd frontEnd) {
         String mode = frontEnd.argument(Option.GUARD_MODE);
         String verify = frontEnd.verifyCommand();
         String page = " See " + frontEnd.explainCommand("guards");
@@ -73,7 +73,7 @@ final class RolloutSteps {
     }
 
     /** A transaction that checks its own claim passes the build, but a guard knows only what a session presents. */
-    static Optional<String> presenting(Changes changes, FrontEnd frontEnd) {
+    static Optional<String> presenting(PendingChanges changes, FrontEnd frontEnd) {
         String statement = changes.dialect().equals("postgresql")
                 ? "SELECT set_config('fencing.epoch', CAST(? AS text), true)"
                 : "SET @fencing_epoch = ?";
@@ -90,7 +90,7 @@ final class RolloutSteps {
                                 + frontEnd.explainCommand("guards"));
     }
 
-    static List<String> afterRemoval(List<Changes> changes, FrontEnd frontEnd) {
+    static List<String> afterRemoval(List<PendingChanges> changes, FrontEnd frontEnd) {
         List<String> steps = new ArrayList<>(List.of(
                 "This drops the last guards. If you have only left out the option or the library that declares their tables, delete the new files."
                         + " Otherwise apply it before an instance without Fencing starts, unless the guards observe. Keep the lease table until no instance uses Fencing. See "
@@ -102,7 +102,7 @@ final class RolloutSteps {
         return steps;
     }
 
-    private static Optional<String> tables(List<Changes> changes, Predicate<Transition> selected) {
+    private static Optional<String> tables(List<PendingChanges> changes, Predicate<Transition> selected) {
         return Optional.of(changes.stream()
                         .flatMap(each -> each.guards().transitions().stream())
                         .filter(selected)

@@ -1,25 +1,25 @@
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.ScriptedGuard;
-import dev.fencing.guard.run.Dependencies;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.guards.ScriptedGuard;
+import dev.fencing.database.migrations.CreatedTables;
+import dev.fencing.database.migrations.FlywayTarget;
+import dev.fencing.database.migrations.GuardChanges;
+import dev.fencing.database.migrations.LiquibaseTarget;
+import dev.fencing.database.migrations.MigrationTarget;
+import dev.fencing.database.migrations.PlainScriptTarget;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.MigrationTools;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.input.file.Step;
 import dev.fencing.input.names.RealNames;
-import dev.fencing.migration.CreatedTables;
-import dev.fencing.migration.FlywayTarget;
-import dev.fencing.migration.GuardChanges;
-import dev.fencing.migration.LiquibaseTarget;
-import dev.fencing.migration.MigrationTarget;
-import dev.fencing.migration.PlainScriptTarget;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -31,10 +31,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses where in a build the next migrations go. */
-final class MigrationTargets {
+final class TargetChoice {
 
     /** A module with what it contains and declares. */
-    record Loaded(LoadedModule module, Supplier<Dependencies> dependencies, Declarations declarations) {
+    record Loaded(LoadedModule module, Supplier<RuntimeLibraries> dependencies, Declarations declarations) {
 
         CheckConfig config() {
             return module.config();
@@ -61,7 +61,7 @@ final class MigrationTargets {
     record Candidate(Loaded in, MigrationTarget target, List<GuardedTable> created) {
 
         /** Returns what may have been applied. Nothing records that for plain scripts, so each of them counts. */
-        List<List<Step>> applied(String dialect) {
+        List<List<MigrationStep>> applied(String dialect) {
             return target instanceof PlainScriptTarget
                     ? RealNames.asHistories(in.inputs().scripts().stream()
                             .filter(script -> script.path().startsWith(shown(target.path()) + "/" + dialect))
@@ -74,7 +74,7 @@ final class MigrationTargets {
         }
     }
 
-    private MigrationTargets() {}
+    private TargetChoice() {}
 
     /**
      * Returns the places whose migrations create a declared table, or else the only place that there is.
@@ -152,7 +152,7 @@ final class MigrationTargets {
         return List.copyOf(byPath.values());
     }
 
-    static List<TableName> guarded(List<List<Step>> histories) {
+    static List<TableName> guarded(List<List<MigrationStep>> histories) {
         return GuardChanges.after(histories)
                 .flatMap(state -> state.guards().stream())
                 .filter(ScriptedGuard::exists)
@@ -164,7 +164,7 @@ final class MigrationTargets {
     /** A build without any schema gets one script for all its tables, in the last module with sources. */
     private static Candidate plainScript(List<Loaded> declaring) {
         List<Loaded> withSources =
-                declaring.stream().filter(MigrationTargets::hasSources).toList();
+                declaring.stream().filter(TargetChoice::hasSources).toList();
         Loaded last = withSources.isEmpty() ? declaring.get(0) : withSources.get(withSources.size() - 1);
         Declarations all = declaring.stream()
                 .map(Loaded::declarations)
@@ -183,7 +183,7 @@ final class MigrationTargets {
         return Files.isDirectory(config.folder().resolve("src")) || config.frontEnd() == FrontEnd.COMMAND_LINE;
     }
 
-    private static Candidate candidate(Loaded module, MigrationTarget target, List<List<Step>> histories) {
+    private static Candidate candidate(Loaded module, MigrationTarget target, List<List<MigrationStep>> histories) {
         List<GuardedTable> declared = module.declared();
         CreatedTables created = CreatedTables.in(
                 histories, declared.stream().map(GuardedTable::name).toList());

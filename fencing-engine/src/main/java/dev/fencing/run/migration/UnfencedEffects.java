@@ -1,7 +1,7 @@
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.Program;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.Program;
 import java.util.List;
 import java.util.stream.Stream;
 

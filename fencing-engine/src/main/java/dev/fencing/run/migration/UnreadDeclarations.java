@@ -1,14 +1,14 @@
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
-import dev.fencing.driver.complete.ForeignDeclarations;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.source.JavaFile;
-import dev.fencing.source.JavaSources;
+import dev.fencing.input.java.JavaFile;
+import dev.fencing.input.java.JavaSources;
+import dev.fencing.run.check.complete.ForeignDeclarations;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;

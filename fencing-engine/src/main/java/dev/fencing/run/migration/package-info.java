@@ -1,5 +1,5 @@
 /** Writes a build's next migration, for every front end. */
 @NullMarked
-package dev.fencing.migration.run;
+package dev.fencing.run.migration;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,13 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.survey;
 
-import dev.fencing.input.file.Step;
-import dev.fencing.migration.LeaseTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.database.migrations.LeaseTable;
+import dev.fencing.input.file.MigrationStep;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +58,7 @@ public final class AllTables {
                 .map(name -> name.replace("_", ""))
                 .collect(Collectors.toSet());
         for (LoadedModule module : build.inGroup(program.tableGroup())) {
-            Step.textsOf(module.inputs().histories())
+            MigrationStep.textsOf(module.inputs().histories())
                     .flatMap(each -> found(each.text().text()))
                     .forEach(found -> {
                         names.add(name(found));

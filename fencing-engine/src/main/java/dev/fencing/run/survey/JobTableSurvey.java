@@ -1,32 +1,34 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.survey;
 
-import dev.fencing.driver.Progress;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
+import dev.fencing.finding.JobStep;
+import dev.fencing.finding.Rule;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.report.SurveyedJobTable;
 import dev.fencing.report.SurveyedJobTable.Verdict;
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.ProtocolSteps;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.rule.context.SeenUpdate;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.survey.InferredTable;
-import dev.fencing.rule.survey.InferredTable.Role;
-import dev.fencing.rule.survey.JobTableSearch;
-import dev.fencing.rule.survey.SurveyedStatement;
-import dev.fencing.rule.survey.TableKeys;
-import dev.fencing.schema.Column;
-import dev.fencing.schema.DataType;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.SchemaChange;
-import dev.fencing.schema.Table;
+import dev.fencing.run.check.find.ProgramCheck;
+import dev.fencing.run.check.find.ProtocolView;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.run.config.Progress;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.Column;
+import dev.fencing.sql.schema.DataType;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.ProtocolCollector;
+import dev.fencing.sqlrules.context.ProtocolSteps;
+import dev.fencing.sqlrules.context.SeenUpdate;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.survey.InferredTable;
+import dev.fencing.sqlrules.survey.InferredTable.Role;
+import dev.fencing.sqlrules.survey.JobTableSearch;
+import dev.fencing.sqlrules.survey.SurveyedStatement;
+import dev.fencing.sqlrules.survey.TableKeys;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -145,7 +147,7 @@ public final class JobTableSurvey {
             return List.of();
         }
         build.declare(program, new Declarations(List.of(), tables));
-        Protocols protocols = new Protocols(build.declarations(program), false);
+        ProtocolCollector protocols = new ProtocolCollector(build.declarations(program), false);
         List<Fault> faults = new ArrayList<>();
         new ProgramCheck(build, program, today, progress)
                 .run(protocols).values().stream()

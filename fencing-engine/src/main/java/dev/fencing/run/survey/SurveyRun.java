@@ -1,20 +1,22 @@
-package dev.fencing.driver;
+package dev.fencing.run.survey;
 
-import dev.fencing.driver.find.JobTableSurvey;
-import dev.fencing.driver.find.KotlinFindings;
-import dev.fencing.driver.find.ProgramCheck;
-import dev.fencing.driver.read.AllTables;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.finding.SurveyedJob;
 import dev.fencing.report.Lines;
 import dev.fencing.report.Survey;
 import dev.fencing.report.SurveyReport;
 import dev.fencing.report.SurveyedJobTable;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.SurveyedJob;
-import dev.fencing.rule.context.Protocols;
+import dev.fencing.run.check.find.KotlinFindings;
+import dev.fencing.run.check.find.ProgramCheck;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.run.config.HeapLimit;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.Progress;
+import dev.fencing.run.config.ReportFiles;
+import dev.fencing.sqlrules.context.ProtocolCollector;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -52,7 +54,7 @@ public final class SurveyRun {
         Survey survey = of(modules, output);
         SurveyReport.lines(survey, modules.get(0).config().frontEnd()::explainCommand)
                 .forEach(output);
-        Outputs.write(html, SurveyReport.html(survey, title));
+        ReportFiles.write(html, SurveyReport.html(survey, title));
         output.accept("Report: " + html);
     }
 
@@ -89,7 +91,7 @@ public final class SurveyRun {
         build.declarations(program).names().forEach(table -> declared.add(table.name()));
         JobTableSurvey claims = new JobTableSurvey(build, program);
         build.declare(program, AllTables.in(build, program));
-        Protocols protocols = new Protocols(build.declarations(program), false);
+        ProtocolCollector protocols = new ProtocolCollector(build.declarations(program), false);
         protocols.watch(claims::add);
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         Map<LoadedModule, ProgramCheck.Found> results =
@@ -108,7 +110,9 @@ public final class SurveyRun {
                             job, job.path() + ":" + Lines.of(text).line(kotlin.start(job.path(), job.start()))));
                 }
             }
-            result.entryPoints().stream().filter(EntryPoint::isRequest).forEach(each -> ofRequests.add(each.table()));
+            result.entryPoints().stream()
+                    .filter(ReportedEntryPoint::isRequest)
+                    .forEach(each -> ofRequests.add(each.table()));
             result.result()
                     .findings()
                     .forEach(finding -> finding.evidence()

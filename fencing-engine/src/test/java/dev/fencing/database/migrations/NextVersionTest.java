@@ -1,4 +1,4 @@
-package dev.fencing.migration;
+package dev.fencing.database.migrations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,12 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.code.JavaChecker;
-import dev.fencing.code.Module;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.table.TableOptions;
+import dev.fencing.java.JavaChecker;
+import dev.fencing.java.JavaProgram;
+import dev.fencing.java.program.resolve.ClasspathLookup;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.TableOptions;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.OptionalInt;
@@ -49,7 +49,7 @@ final class AllowanceAnnotationsTest {
                         .parseAll(List.of(new JavaFile("A.java", source)))
                         .get(0))
                 .file();
-        Module module = Module.of(List.of(file), ClasspathLookup.none());
+        JavaProgram module = JavaProgram.of(List.of(file), ClasspathLookup.none());
         return new JavaChecker(module, TableOptions.parse("inventory,report_line", ""), TODAY, true)
                 .check(file).findings().stream()
                         .map(finding -> finding.rule() + ": " + finding.message())

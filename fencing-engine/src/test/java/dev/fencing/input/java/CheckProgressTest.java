@@ -1,10 +1,10 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
+import dev.fencing.sqlrules.check.SqlRules;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class CheckProgressTest {
         JavaSources.read(List.of(job, store), List.of(), List.of(), OptionalInt.empty())
                 .check(
                         tables,
-                        new SqlChecker(tables, today),
+                        new SqlRules(tables, today),
                         today,
                         Set.of(),
                         Map.of(),

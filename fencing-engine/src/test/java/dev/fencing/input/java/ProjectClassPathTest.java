@@ -1,4 +1,4 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

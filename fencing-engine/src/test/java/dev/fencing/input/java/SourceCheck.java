@@ -1,8 +1,8 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.table.Declarations;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.check.SqlRules;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +14,10 @@ public final class SourceCheck {
     private SourceCheck() {}
 
     public static CheckResult of(JavaSources sources, Declarations tables, LocalDate today) {
-        return of(sources, tables, new SqlChecker(tables, today), today);
+        return of(sources, tables, new SqlRules(tables, today), today);
     }
 
-    public static CheckResult of(JavaSources sources, Declarations tables, SqlChecker checker, LocalDate today) {
+    public static CheckResult of(JavaSources sources, Declarations tables, SqlRules checker, LocalDate today) {
         return sources.check(tables, checker, today, Set.of(), Map.of(), Map.of(), Set.of(), List.of(), path -> {})
                 .result();
     }

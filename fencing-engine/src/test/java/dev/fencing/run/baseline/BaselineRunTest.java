@@ -1,11 +1,13 @@
-package dev.fencing.driver;
+package dev.fencing.run.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.baseline.BaselineFile;
-import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.report.ConsoleReport;
+import dev.fencing.run.check.CheckedFolder;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.TestConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,10 @@
-package dev.fencing.driver;
+package dev.fencing.run.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.report.Report;
+import dev.fencing.run.config.TestConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

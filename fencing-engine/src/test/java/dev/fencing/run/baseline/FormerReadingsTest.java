@@ -1,11 +1,14 @@
-package dev.fencing.driver;
+package dev.fencing.run.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.report.Report;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.check.CheckedFolder;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.sql.tables.Declarations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,8 +86,8 @@ final class FormerReadingsTest extends CheckedFolder {
                 new Project(folder, List.of(resources), List.of(), List.of(), Map.of(), List.of(), List.of(), false);
         return config().withBaseline("baseline.json")
                 .withProject(project, List.of())
-                .withDeclaring(
-                        new TableIndexes(List.of(), List.of(), Declarations.none(), List.of(), List.of("mysql")));
+                .withDeclaring(new ExternalDeclarations(
+                        List.of(), List.of(), Declarations.none(), List.of(), List.of("mysql")));
     }
 
     private String read(String file) throws IOException {

@@ -1,11 +1,12 @@
-package dev.fencing.driver;
+package dev.fencing.run.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Report;
 import dev.fencing.report.WriteStatus;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.migration.MigratedProject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

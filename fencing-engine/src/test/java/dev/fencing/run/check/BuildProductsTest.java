@@ -1,11 +1,15 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.report.Report;
+import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.FindingOptions;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.TestConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -65,7 +69,7 @@ final class BuildProductsTest extends CheckedFolder {
                         "mvn clean")
                 .doesNotContain("db/V1__kept", "copied", "notes", "logback");
         assertThat(UncheckedOutput.warning(
-                        config.withControls(Controls.parse(List.of(), List.of("classes")))
+                        config.withControls(FindingOptions.parse(List.of(), List.of("classes")))
                                 .build(),
                         report))
                 .isEmpty();
@@ -114,7 +118,7 @@ final class BuildProductsTest extends CheckedFolder {
                                 library.toString(),
                                 folder.resolve("Timeouts.java").toString()))
                 .isZero();
-        TestConfig config = sources().withDeclaring(new TableIndexes(List.of(), List.of(library)));
+        TestConfig config = sources().withDeclaring(new ExternalDeclarations(List.of(), List.of(library)));
         String source = """
         import dev.fencing.annotations.*;
         import jakarta.persistence.*;
@@ -154,6 +158,6 @@ final class BuildProductsTest extends CheckedFolder {
             jar.putNextEntry(new ZipEntry("store/Names.class"));
             jar.write(content);
         }
-        return sources().withDeclaring(new TableIndexes(List.of(), List.of(library)));
+        return sources().withDeclaring(new ExternalDeclarations(List.of(), List.of(library)));
     }
 }

@@ -1,13 +1,14 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.report.HtmlReport;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.report.SarifReport;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
+import dev.fencing.run.config.TestConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,14 +1,18 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
 import dev.fencing.report.WriteStatus;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
+import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.FailOn;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -239,10 +243,12 @@ class CheckRunTest extends CheckedFolder {
         Path classes = folder.resolve("target/classes");
         Declarations here = TableOptions.parse("inventory:writer_epoch:REENTRANT", "");
 
-        assertThat(new TableIndexes(List.of(classes), List.of()).and(here).fenced())
+        assertThat(new ExternalDeclarations(List.of(classes), List.of())
+                        .and(here)
+                        .fenced())
                 .extracting(table -> table.name() + " " + table.comparison())
                 .containsExactly("inventory REENTRANT", "generated STRICT");
-        assertThatThrownBy(() -> new TableIndexes(List.of(), List.of(classes)).and(here))
+        assertThatThrownBy(() -> new ExternalDeclarations(List.of(), List.of(classes)).and(here))
                 .hasMessageContaining("declared twice");
     }
 

@@ -1,7 +1,10 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FindingOptions;
+import dev.fencing.run.config.TestConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,16 +12,16 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A temporary project in which {@code inventory} is fenced. */
-abstract class CheckedFolder {
+public abstract class CheckedFolder {
 
-    static final String STALE = "UPDATE inventory SET quantity = 0;\n";
-    static final String FENCED =
+    protected static final String STALE = "UPDATE inventory SET quantity = 0;\n";
+    protected static final String FENCED =
             "UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE writer_epoch < :epoch;\n";
 
     @TempDir
-    Path folder;
+    protected Path folder;
 
-    static void assertOneSentence(TestConfig config, String about) {
+    protected static void assertOneSentence(TestConfig config, String about) {
         assertThatThrownBy(() -> config.check())
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(about)
@@ -26,44 +29,44 @@ abstract class CheckedFolder {
                 .hasMessageEndingWith(".");
     }
 
-    static List<String> notes(TestConfig config) {
+    protected static List<String> notes(TestConfig config) {
         return config.check().coverage().notes();
     }
 
-    TestConfig config() {
+    protected TestConfig config() {
         return TestConfig.in(folder).withTables("inventory", "").withMigrations("db");
     }
 
-    TestConfig sources() {
+    protected TestConfig sources() {
         return TestConfig.in(folder).withTables("inventory", "").withSources("src");
     }
 
-    TestConfig both() {
+    protected TestConfig both() {
         return sources().withMigrations("db");
     }
 
-    static List<String> remedies(TestConfig config) {
+    protected static List<String> remedies(TestConfig config) {
         return config.check().findings().stream()
                 .flatMap(f -> f.finding().remedy().stream())
                 .toList();
     }
 
-    static List<String> findings(TestConfig config) {
+    protected static List<String> findings(TestConfig config) {
         return config.check().findings().stream()
                 .map(f -> f.place() + " " + f.rule().id())
                 .toList();
     }
 
-    void write(String path, String text) throws IOException {
+    protected void write(String path, String text) throws IOException {
         Files.createDirectories(folder.resolve(path).getParent());
         Files.writeString(folder.resolve(path), text);
     }
 
-    TestConfig severities(String... entries) {
-        return config().withControls(Controls.parse(List.of(entries), List.of()));
+    protected TestConfig severities(String... entries) {
+        return config().withControls(FindingOptions.parse(List.of(entries), List.of()));
     }
 
-    TestConfig excludes(String... patterns) {
-        return config().withControls(Controls.parse(List.of(), List.of(patterns)));
+    protected TestConfig excludes(String... patterns) {
+        return config().withControls(FindingOptions.parse(List.of(), List.of(patterns)));
     }
 }

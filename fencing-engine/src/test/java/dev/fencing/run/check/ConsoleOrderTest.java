@@ -1,10 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.HtmlReport;
 import dev.fencing.report.Report;
+import dev.fencing.run.migration.MigratedProject;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,9 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.report.Report;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.run.migration.MigratedProject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

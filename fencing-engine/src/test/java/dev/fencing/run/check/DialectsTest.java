@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -7,8 +7,10 @@ import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
-import dev.fencing.sql.dialect.Drivers;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.sql.syntax.dialect.Drivers;
+import dev.fencing.sql.tables.Declarations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -324,6 +326,7 @@ final class DialectsTest extends CheckedFolder {
 
     private static TestConfig with(String drivers, TestConfig config) {
         List<String> databases = drivers.equals("none") ? List.of() : List.of(drivers.split(" ", -1));
-        return config.withDeclaring(new TableIndexes(List.of(), List.of(), Declarations.none(), List.of(), databases));
+        return config.withDeclaring(
+                new ExternalDeclarations(List.of(), List.of(), Declarations.none(), List.of(), databases));
     }
 }

@@ -1,8 +1,10 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.driver.ModuleConfig.Role;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleConfig.Role;
+import dev.fencing.run.migration.MigratedProject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

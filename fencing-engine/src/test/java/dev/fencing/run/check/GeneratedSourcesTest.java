@@ -1,7 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.run.config.FindingOptions;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.run.migration.MigratedProject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +31,7 @@ final class GeneratedSourcesTest extends MigratedProject {
 
         assertThat(warning(project()).orElseThrow())
                 .contains(GENERATED + "/Dao.java:3: [UnfencedWrite]", "fencing.excludes");
-        assertThat(warning(project().withControls(Controls.parse(List.of(), List.of(GENERATED)))))
+        assertThat(warning(project().withControls(FindingOptions.parse(List.of(), List.of(GENERATED)))))
                 .isEmpty();
         assertThat(warning(project().withSources(GENERATED))).isEmpty();
     }

@@ -1,8 +1,8 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,14 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
-import dev.fencing.driver.read.Build;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.input.names.RealNames;
-import dev.fencing.input.names.Resolution;
-import dev.fencing.table.Declarations;
+import dev.fencing.input.names.TableLookupResult;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.sql.tables.Declarations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A project in Maven's layout that a test writes file by file. */
-record TemporaryProject(Path folder) {
+public record TemporaryProject(Path folder) {
 
-    Path resources() {
+    public Path resources() {
         return folder.resolve("src/main/resources");
     }
 
     /** Writes a file. A leading {@code ~} stands for {@code src/main/resources}. */
-    TemporaryProject with(String path, String text) throws IOException {
+    public TemporaryProject with(String path, String text) throws IOException {
         Path file = folder.resolve(path.replaceFirst("^~", "src/main/resources"));
         Files.createDirectories(file.resolveSibling(""));
         Files.writeString(file, text);
@@ -30,7 +32,7 @@ record TemporaryProject(Path folder) {
     }
 
     /** Writes an entity that declares its table. */
-    TemporaryProject withEntity(String name, String annotations) throws IOException {
+    public TemporaryProject withEntity(String name, String annotations) throws IOException {
         return with("src/main/java/shop/" + name + ".java", """
                 package shop;
                 import dev.fencing.annotations.*;
@@ -40,7 +42,7 @@ record TemporaryProject(Path folder) {
                 """.formatted(annotations, name));
     }
 
-    TestConfig config() {
+    public TestConfig config() {
         ResourceDirectory resources = new ResourceDirectory(resources(), "", List.of(), List.of(), Optional.empty());
         Path sources = folder.resolve("src/main/java");
         return TestConfig.in(folder)
@@ -50,7 +52,7 @@ record TemporaryProject(Path folder) {
     }
 
     /** Looks for each declared table in the migrations. */
-    List<Resolution> resolve(String dialect) {
+    public List<TableLookupResult> resolve(String dialect) {
         Build build = new Build(List.of(ModuleConfig.alone(config().build())));
         Inputs inputs = build.modules().get(0).inputs();
         Declarations declarations = build.declarations(build.modules().get(0));

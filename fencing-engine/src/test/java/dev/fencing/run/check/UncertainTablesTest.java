@@ -1,9 +1,9 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.finding.Rule;
 import dev.fencing.report.Report;
-import dev.fencing.rule.Rule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

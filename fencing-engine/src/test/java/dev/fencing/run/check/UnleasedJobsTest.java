@@ -1,10 +1,12 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.driver.ModuleConfig.Role;
+import dev.fencing.finding.WriteSite.Status;
 import dev.fencing.report.Report;
-import dev.fencing.rule.WriteSite.Status;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleConfig.Role;
+import dev.fencing.run.config.TestConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

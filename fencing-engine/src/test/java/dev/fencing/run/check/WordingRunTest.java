@@ -1,10 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.finding.Edit;
+import dev.fencing.finding.Finding;
 import dev.fencing.report.ReportedFinding;
-import dev.fencing.rule.Edit;
-import dev.fencing.rule.Finding;
+import dev.fencing.run.config.TestConfig;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,10 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.baseline.run.BaselineRun;
 import dev.fencing.report.WriteStatus;
+import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.config.ModuleConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,8 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.run.check.CheckedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;

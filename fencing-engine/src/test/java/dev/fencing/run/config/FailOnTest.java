@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +8,7 @@ import dev.fencing.report.HtmlReport;
 import dev.fencing.report.Report;
 import dev.fencing.report.SarifReport;
 import dev.fencing.report.WriteStatus;
+import dev.fencing.run.check.CheckedFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ControlsTest extends CheckedFolder {
+class FindingOptionsTest extends CheckedFolder {
 
     @Test
     void aSeverityDecidesWhetherTheBuildFails() throws IOException {

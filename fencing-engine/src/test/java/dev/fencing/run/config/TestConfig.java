@@ -1,7 +1,8 @@
-package dev.fencing.driver;
+package dev.fencing.run.config;
 
 import dev.fencing.input.file.Project;
 import dev.fencing.report.Report;
+import dev.fencing.run.check.CheckRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +20,10 @@ public final class TestConfig {
     private List<String> sources;
     private List<Path> usual;
     private Project project;
-    private TableIndexes declaring;
+    private ExternalDeclarations declaring;
     private String dialect;
     private Optional<String> baseline;
-    private Controls controls;
+    private FindingOptions controls;
 
     private TestConfig(CheckConfig base) {
         this.base = base;
@@ -55,14 +56,14 @@ public final class TestConfig {
                 List.of(),
                 List.of(),
                 Project.none(folder),
-                TableIndexes.none(),
+                ExternalDeclarations.none(),
                 "auto",
                 OptionalInt.empty(),
                 "UTF-8",
                 Optional.empty(),
                 true,
                 false,
-                Controls.NONE,
+                FindingOptions.NONE,
                 FrontEnd.MAVEN));
     }
 
@@ -92,7 +93,7 @@ public final class TestConfig {
         });
     }
 
-    public TestConfig withDeclaring(TableIndexes declaring) {
+    public TestConfig withDeclaring(ExternalDeclarations declaring) {
         return with(copy -> copy.declaring = declaring);
     }
 
@@ -104,7 +105,7 @@ public final class TestConfig {
         return with(copy -> copy.baseline = Optional.of(named));
     }
 
-    public TestConfig withControls(Controls controls) {
+    public TestConfig withControls(FindingOptions controls) {
         return with(copy -> copy.controls = controls);
     }
 

@@ -1,4 +1,4 @@
-package dev.fencing.database.run;
+package dev.fencing.run.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

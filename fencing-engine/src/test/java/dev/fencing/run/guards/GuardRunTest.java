@@ -1,10 +1,12 @@
-package dev.fencing.driver;
+package dev.fencing.run.guards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.guard.GuardScript;
-import dev.fencing.guard.run.GuardRun;
+import dev.fencing.database.guards.GuardScript;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.run.migration.MigratedProject;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

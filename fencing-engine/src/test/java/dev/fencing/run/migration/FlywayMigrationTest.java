@@ -1,15 +1,13 @@
-package dev.fencing.driver;
+package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.guard.run.Dependencies.Library;
+import dev.fencing.database.migrations.LeaseTable;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.migration.LeaseTable;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.guards.RuntimeLibraries.Library;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -151,7 +149,7 @@ class FlywayMigrationTest extends MigratedProject {
     @Test
     void aFirstMigrationComesAfterTheBaseline() throws IOException {
         resource("application.properties", "spring.flyway.baseline-on-migrate=true");
-        Dependencies flyway = new Dependencies(
+        RuntimeLibraries flyway = new RuntimeLibraries(
                 List.of(new Library("org.flywaydb", "flyway-core", false)),
                 List.of(new Library("org.postgresql", "postgresql", false)));
 
@@ -204,7 +202,7 @@ class FlywayMigrationTest extends MigratedProject {
     @Test
     void errorsNameTheRemedy() throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
-        Dependencies onlyInTests = new Dependencies(
+        RuntimeLibraries onlyInTests = new RuntimeLibraries(
                 List.of(
                         new Library("com.h2database", "h2", true),
                         new Library("org.testcontainers", "postgresql", true)),

@@ -1,11 +1,9 @@
-package dev.fencing.driver;
+package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.run.guards.BuildModule;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

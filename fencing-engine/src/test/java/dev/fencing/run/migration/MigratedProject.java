@@ -1,18 +1,18 @@
-package dev.fencing.driver;
+package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardScript;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.guard.run.Dependencies.Library;
-import dev.fencing.guard.run.GuardRun;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardScript;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.run.check.CheckedFolder;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.GuardRun;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.guards.RuntimeLibraries.Library;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,17 +23,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A temporary Maven project whose table {@code account} is fenced by transactions. */
-abstract class MigratedProject extends CheckedFolder {
+public abstract class MigratedProject extends CheckedFolder {
 
-    static final String RESOURCES = "src/main/resources/";
-    static final String CREATE = "CREATE TABLE account (id BIGINT PRIMARY KEY, balance INT);\n";
-    static final LocalDateTime NOW = LocalDateTime.of(2030, 2, 3, 4, 5, 6);
+    protected static final String RESOURCES = "src/main/resources/";
+    protected static final String CREATE = "CREATE TABLE account (id BIGINT PRIMARY KEY, balance INT);\n";
+    protected static final LocalDateTime NOW = LocalDateTime.of(2030, 2, 3, 4, 5, 6);
 
-    String tables = "account:-:TRANSACTION";
-    String dialect = "auto";
+    protected String tables = "account:-:TRANSACTION";
+    protected String dialect = "auto";
 
-    static Dependencies drivers(String... artifactIds) {
-        return new Dependencies(
+    protected static RuntimeLibraries drivers(String... artifactIds) {
+        return new RuntimeLibraries(
                 Stream.of(artifactIds)
                         .map(id -> new Library("example", id, false))
                         .toList(),
@@ -41,16 +41,16 @@ abstract class MigratedProject extends CheckedFolder {
     }
 
     /** Returns the guards of a build with one module. */
-    static GuardScript guards(TestConfig config, String... drivers) {
+    public static GuardScript guards(TestConfig config, String... drivers) {
         return GuardRun.of(List.of(new BuildModule(config.build(), () -> drivers(drivers))), GuardMode.ENFORCE)
                 .get(0);
     }
 
-    TestConfig project() {
+    protected TestConfig project() {
         return module("");
     }
 
-    TestConfig module(String name) {
+    protected TestConfig module(String name) {
         Path base = folder.resolve(name);
         ResourceDirectory resources =
                 new ResourceDirectory(base.resolve(RESOURCES), "", List.of(), List.of(), Optional.empty());
@@ -63,27 +63,27 @@ abstract class MigratedProject extends CheckedFolder {
                         List.of(java));
     }
 
-    void resource(String path, String text) throws IOException {
+    protected void resource(String path, String text) throws IOException {
         write(RESOURCES + path, text);
     }
 
-    String read(String path) throws IOException {
+    protected String read(String path) throws IOException {
         return Files.readString(folder.resolve(RESOURCES + path));
     }
 
-    MigrationRun.Result migrate(String... drivers) {
+    protected MigrationRun.Result migrate(String... drivers) {
         return MigrationRun.of(
                 List.of(new BuildModule(project().build(), () -> drivers(drivers))), MigrationOptions.NONE, NOW);
     }
 
     /** Returns the new files, relative to the resources. */
-    List<String> written(MigrationRun.Result result) {
+    protected List<String> written(MigrationRun.Result result) {
         return result.written().stream()
                 .map(file -> ReportPath.of(folder.resolve(RESOURCES), file))
                 .toList();
     }
 
-    void assertSettled(String... drivers) {
+    protected void assertSettled(String... drivers) {
         assertThat(findings(project())).isEmpty();
         assertThat(migrate(drivers).written()).isEmpty();
     }

@@ -1,12 +1,10 @@
-package dev.fencing.driver;
+package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.guard.run.Dependencies.Library;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.guards.RuntimeLibraries.Library;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -102,7 +100,7 @@ class MigrationsOnH2Test extends MigratedProject {
     }
 
     private MigrationRun.Result migrateWithH2InTests() {
-        Dependencies libraries = new Dependencies(
+        RuntimeLibraries libraries = new RuntimeLibraries(
                 List.of(new Library("example", "postgresql", false), new Library("example", "h2", true)), List.of());
         return MigrationRun.of(
                 List.of(new BuildModule(project().build(), () -> libraries)), MigrationOptions.NONE, NOW);

@@ -1,12 +1,10 @@
-package dev.fencing.driver;
+package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.run.guards.BuildModule;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

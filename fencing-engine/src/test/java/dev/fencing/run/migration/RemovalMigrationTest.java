@@ -1,12 +1,11 @@
-package dev.fencing.driver;
+package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.driver.ModuleConfig.Role;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleConfig.Role;
+import dev.fencing.run.guards.BuildModule;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -1,16 +1,15 @@
-package dev.fencing.driver;
+package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.guard.GuardScript;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.database.guards.GuardScript;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.Severity;
 import dev.fencing.report.Report;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.Severity;
-import dev.fencing.table.TableIndex;
-import dev.fencing.table.TableOptions;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.sql.tables.TableIndex;
+import dev.fencing.sql.tables.TableOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ final class RequestTableGuardsTest extends MigratedProject {
     void theGoalGuardsLeavesItOutAlsoIfADependencyDeclaresIt() throws IOException {
         write("library/" + TableIndex.PATH, TableIndex.write(TableOptions.parse(BOTH, "")));
         tables = "";
-        TableIndexes library = new TableIndexes(List.of(), List.of(folder.resolve("library")));
+        ExternalDeclarations library = new ExternalDeclarations(List.of(), List.of(folder.resolve("library")));
 
         GuardScript script = guards(project().withDeclaring(library), "postgresql");
 

@@ -1,27 +1,27 @@
-package dev.fencing.code.checks.entities;
+package dev.fencing.java.checks.entities;
 
-import dev.fencing.code.checks.advice.OrmMessages;
-import dev.fencing.code.checks.entities.OrmRules.Fault;
-import dev.fencing.code.checks.entities.OrmWrites.Wording;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityChanges;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.models.orm.RestExports;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.SessionFactories;
-import dev.fencing.code.paths.WrittenObjects;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite.Effect;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite.Effect;
+import dev.fencing.java.checks.entities.OrmRules.Fault;
+import dev.fencing.java.checks.entities.OrmWrites.Wording;
+import dev.fencing.java.flow.models.orm.RestExports;
+import dev.fencing.java.jobs.entities.EntityChanges;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.jobs.paths.SessionFactories;
+import dev.fencing.java.jobs.paths.WrittenObjects;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.fixes.OrmMessages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public record ChangeCheck(OrmAnalysis orm, FileFindings findings, OrmWrites reco
     }
 
     private void check(Member member, EntityChanges.Site site) {
-        Change change = site.origin().change();
+        ObjectChange change = site.origin().change();
         Mention at = new Mention(member, site.at());
         for (Map.Entry<FencedTable, List<Entity>> written :
                 orm.changed(member, site).entrySet()) {
@@ -98,7 +98,7 @@ public record ChangeCheck(OrmAnalysis orm, FileFindings findings, OrmWrites reco
     }
 
     /** A baseline knows a change by its attribute, whichever setter or helper makes it. */
-    private static StatementDigest statement(Change change) {
+    private static StatementDigest statement(ObjectChange change) {
         String text = "dirty checking"
                 + change.attribute().map(each -> " of " + each.name()).orElse("");
         return new StatementDigest(text, true, text, List.of());

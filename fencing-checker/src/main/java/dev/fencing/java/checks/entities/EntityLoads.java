@@ -1,20 +1,20 @@
-package dev.fencing.code.checks.entities;
+package dev.fencing.java.checks.entities;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.RowLocks;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.RowAccess;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.entities.LockingLoads;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.summaries.RowAccess;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -36,7 +36,7 @@ public record EntityLoads(OrmAnalysis orm) {
             return List.of();
         }
         TypedBody typed = orm.graph().body(body.place().member().get());
-        RowLocks locks = new RowLocks(body.module());
+        LockingLoads locks = new LockingLoads(body.module());
         return typed.targets(call).stream().anyMatch(Member::hasBody)
                 ? List.of()
                 : reads(typed, call, locks.areTakenBy(typed, call) || isReloaded(typed, locks));
@@ -60,7 +60,7 @@ public record EntityLoads(OrmAnalysis orm) {
     }
 
     /** A load under a lock, such as by {@code refresh}, replaces what an earlier load has read. */
-    private static boolean isReloaded(TypedBody body, RowLocks locks) {
+    private static boolean isReloaded(TypedBody body, LockingLoads locks) {
         return locks.reloaded(body).findAny().isPresent();
     }
 

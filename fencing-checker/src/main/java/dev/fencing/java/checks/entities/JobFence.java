@@ -1,19 +1,19 @@
-package dev.fencing.code.checks.entities;
+package dev.fencing.java.checks.entities;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.FrameworkJobs;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.paths.JobConnections;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.entities.SavingCalls;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.FrameworkJobs;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.JobConnections;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.FileWrites;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -41,7 +41,7 @@ public record JobFence(OrmAnalysis orm, FileWrites writes) {
         }
         return writes.at(use.at()).stream()
                 .flatMap(at -> orm.scopes().at(at.member(), at.at()).stream())
-                .map(Contexts.Context::start)
+                .map(CallContexts.Context::start)
                 .anyMatch(start -> start.isBackground() && !start.hasClaim() && start != Start.SHUTDOWN);
     }
 
@@ -63,7 +63,7 @@ public record JobFence(OrmAnalysis orm, FileWrites writes) {
                         .flatMap(at -> at.at() instanceof Expression.Call each
                                 ? orm.graph().body(at.member()).targets(each).stream()
                                 : Stream.empty())
-                        .anyMatch(callee -> !new Roles(orm.graph().module()).takesEpoch(callee)
+                        .anyMatch(callee -> !new MemberRoles(orm.graph().module()).takesEpoch(callee)
                                 && (!orm.changes().in(callee).isEmpty() || writesWithoutEpoch(callee)));
     }
 

@@ -1,32 +1,32 @@
-package dev.fencing.code.checks.entities;
+package dev.fencing.java.checks.entities;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.OrmMessages;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.entity.AlwaysDirty;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityChanges;
-import dev.fencing.code.entity.NewRows;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.entities.AlwaysDirty;
+import dev.fencing.java.jobs.entities.EntityChanges;
+import dev.fencing.java.jobs.entities.InsertingSaves;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.entities.SavingCalls;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.MethodWrites;
+import dev.fencing.java.reporting.fixes.OrmMessages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -146,12 +146,12 @@ public record LostEditCheck(OrmAnalysis orm, MethodSummaries summaries, MethodWr
 
     /** Whether a save is given an object from outside the program. A new one is taken for a new row. */
     private boolean isDetached(TypedBody body, Expression.Call save) {
-        record Passed(Member to, Change.Origin origin) {}
-        Set<Change.Origin> origins = orm.origins().saved(body, save);
+        record Passed(Member to, ObjectChange.Origin origin) {}
+        Set<ObjectChange.Origin> origins = orm.origins().saved(body, save);
         Worklist<Passed> pending = Worklist.of(
                 origins.stream().map(each -> new Passed(body.member(), each)).toList());
         for (Passed passed : pending) {
-            if (passed.origin().source() != Change.Source.PARAMETER) {
+            if (passed.origin().source() != ObjectChange.Source.PARAMETER) {
                 continue;
             }
             List<CallGraph.Site> callers = orm.graph().callers(passed.to());
@@ -168,8 +168,8 @@ public record LostEditCheck(OrmAnalysis orm, MethodSummaries summaries, MethodWr
     }
 
     /** No job can write a row between a locking read and the commit. */
-    private static boolean mayBeOutdated(Change.Origin origin) {
-        return !OrmRules.isLocked(origin) && origin.source() != Change.Source.ROW_LOCKED;
+    private static boolean mayBeOutdated(ObjectChange.Origin origin) {
+        return !OrmRules.isLocked(origin) && origin.source() != ObjectChange.Source.ROW_LOCKED;
     }
 
     /** A job that only loads such an entity has no change that could be reported. */
@@ -199,7 +199,7 @@ public record LostEditCheck(OrmAnalysis orm, MethodSummaries summaries, MethodWr
     /** Returns the calls of a member that may save an object into an existing row. */
     private List<Expression.Call> merges(Member member, Entity entity) {
         return saves(member, entity)
-                .filter(call -> !NewRows.areSavedBy(orm, member, call, entity)
+                .filter(call -> !InsertingSaves.areSavedBy(orm, member, call, entity)
                         || isGivenWithKey(orm.graph().body(member), call))
                 .toList();
     }
@@ -217,7 +217,7 @@ public record LostEditCheck(OrmAnalysis orm, MethodSummaries summaries, MethodWr
     private boolean isGivenWithKey(TypedBody body, Expression.Call save) {
         return orm.graph().callers(body.member()).isEmpty()
                 && orm.origins().saved(body, save).stream()
-                        .anyMatch(origin -> origin.source() == Change.Source.PARAMETER);
+                        .anyMatch(origin -> origin.source() == ObjectChange.Source.PARAMETER);
     }
 
     /** Returns the attributes that both a job and Hibernate's update write. */
@@ -232,7 +232,7 @@ public record LostEditCheck(OrmAnalysis orm, MethodSummaries summaries, MethodWr
             orm.users().stream()
                     .flatMap(member -> changes(member, entity).stream())
                     .map(EntityChanges.Site::origin)
-                    .filter(origin -> origin.source() == Change.Source.LOCKED)
+                    .filter(origin -> origin.source() == ObjectChange.Source.LOCKED)
                     .forEach(origin -> origin.change().attribute().ifPresent(written::add));
         } else if (written.contains(version.get())) {
             return List.of();

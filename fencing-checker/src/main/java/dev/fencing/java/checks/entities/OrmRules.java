@@ -1,40 +1,40 @@
-package dev.fencing.code.checks.entities;
+package dev.fencing.java.checks.entities;
 
-import dev.fencing.code.checks.advice.Initiators;
-import dev.fencing.code.checks.advice.OrmMessages;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.advice.WriterAdvice;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.Contexts.Context;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.mapping.FencedEntities.EpochMapping;
-import dev.fencing.code.paths.CallRules;
-import dev.fencing.code.paths.OpenType;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.CallContexts.Context;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.CallRules;
+import dev.fencing.java.jobs.paths.OpenType;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.mapping.FencedEntities.EpochMapping;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.reporting.fixes.Initiators;
+import dev.fencing.java.reporting.fixes.OrmMessages;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.reporting.fixes.WriterAdvice;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Finds what is wrong with the write of an entity wherever it is called from, and chooses the fix. */
-public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) implements CallRules {
+public record OrmRules(OrmAnalysis orm, FencedEntities entities, MemberRoles roles) implements CallRules {
     public OrmRules(OrmAnalysis orm) {
-        this(orm, orm.entities(), new Roles(orm.graph().module()));
+        this(orm, orm.entities(), new MemberRoles(orm.graph().module()));
     }
 
     /** The fix is empty if the user must choose from the rule's page. */
@@ -124,7 +124,7 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
                     "with generated SQL, which has no epoch predicate",
                     "Use an explicit statement with the epoch predicate in a @FencedWrite method."));
         }
-        Set<Change.Origin> origins = table.hasEpochColumn()
+        Set<ObjectChange.Origin> origins = table.hasEpochColumn()
                         && reach.managed()
                         && reach.open()
                                 .filter(open -> open.parameter().isPresent()
@@ -138,8 +138,8 @@ public record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) im
         return fault(call, table, !origins.isEmpty() && origins.stream().allMatch(OrmRules::isLocked));
     }
 
-    static boolean isLocked(Change.Origin origin) {
-        return origin.source() == Change.Source.LOCKED || origin.source() == Change.Source.SAVED;
+    static boolean isLocked(ObjectChange.Origin origin) {
+        return origin.source() == ObjectChange.Source.LOCKED || origin.source() == ObjectChange.Source.SAVED;
     }
 
     /** Whether the code is in a non-job writer for the table, or in a private method that only such writers call. */

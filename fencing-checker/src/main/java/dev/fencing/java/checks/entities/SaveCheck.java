@@ -1,33 +1,33 @@
-package dev.fencing.code.checks.entities;
+package dev.fencing.java.checks.entities;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.entities.OrmRules.Fault;
-import dev.fencing.code.checks.entities.OrmWrites.Wording;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityChanges;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.mapping.Cascade;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.paths.OpenType;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.UnexplainedCalls;
-import dev.fencing.code.paths.WrittenObjects;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.checks.entities.OrmRules.Fault;
+import dev.fencing.java.checks.entities.OrmWrites.Wording;
+import dev.fencing.java.flow.models.orm.ImplicitWrites;
+import dev.fencing.java.jobs.entities.EntityChanges;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.entities.SavingCalls;
+import dev.fencing.java.jobs.paths.OpenType;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.jobs.paths.UnexplainedCalls;
+import dev.fencing.java.jobs.paths.WrittenObjects;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Cascade;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.FileWrites;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -260,7 +260,7 @@ public final class SaveCheck {
                 || !SavingCalls.saves(body, call)) {
             return false;
         }
-        Set<Change.Origin> origins = orm.origins().saved(body, call);
+        Set<ObjectChange.Origin> origins = orm.origins().saved(body, call);
         // Merging a new object with an assigned id may overwrite a row whose epoch nobody checked.
         // The call is a save of a library, so its name tells an insert from a merge.
         return origins.isEmpty()

@@ -1,5 +1,5 @@
 /** Checks the mapping of entities, and finds their writes. */
 @NullMarked
-package dev.fencing.code.checks.entities;
+package dev.fencing.java.checks.entities;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,29 +1,31 @@
-package dev.fencing.code.counters;
+package dev.fencing.java.checks.epochs;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.Suppressions;
-import dev.fencing.code.counters.EpochSources.Counter;
-import dev.fencing.code.counters.EpochSources.Source;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.paths.PoolTracer;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.jobs.counters.CounterSettings;
+import dev.fencing.java.jobs.counters.EpochSources;
+import dev.fencing.java.jobs.counters.EpochSources.Counter;
+import dev.fencing.java.jobs.counters.EpochSources.Source;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.jobs.paths.PoolTracer;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.Suppressions;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -69,11 +71,11 @@ public final class CounterCheck {
      *
      * @param workers the methods that take the claims under which the tables are written
      */
-    public record Result(List<Finding> findings, List<EntryPoint> workers) {}
+    public record Result(List<Finding> findings, List<ReportedEntryPoint> workers) {}
 
     /** Checks the tables of some writes that compare epochs. */
     public Result check(List<WriteSite> writes) {
-        Roles roles = new Roles(graph.module());
+        MemberRoles roles = new MemberRoles(graph.module());
         Map<Member, List<TableName>> marked = new LinkedHashMap<>();
         graph.module().files().stream()
                 .filter(file -> file.text().contains("FencedWrite"))
@@ -82,7 +84,7 @@ public final class CounterCheck {
                 .forEach(member -> roles.fencedWrite(member).ifPresent(tables -> marked.put(member, tables)));
         Map<String, List<WriteSite>> byTable = writes.stream().collect(Collectors.groupingBy(WriteSite::table));
         List<Finding> findings = new ArrayList<>();
-        List<EntryPoint> workers = new ArrayList<>();
+        List<ReportedEntryPoint> workers = new ArrayList<>();
         for (FencedTable table : declarations.fenced()) {
             List<WriteSite> own = byTable.get(table.name().toString());
             if (own != null && table.hasEpochColumn()) {
@@ -106,12 +108,12 @@ public final class CounterCheck {
         return new Result(findings, workers);
     }
 
-    private static EntryPoint entryPoint(FencedTable table, Member worker) {
-        return new EntryPoint(
+    private static ReportedEntryPoint entryPoint(FencedTable table, Member worker) {
+        return new ReportedEntryPoint(
                 table.name().toString(),
-                KotlinLibrary.sourceName(CodeSummaries.fullName(worker)),
+                KotlinLibrary.sourceName(CodeSummaryBuilder.fullName(worker)),
                 "worker that takes a claim",
-                EntryPoint.Status.FENCED,
+                ReportedEntryPoint.Status.FENCED,
                 worker.in().file().path(),
                 worker.method().span().start(),
                 false);

@@ -1,30 +1,30 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.epochs;
 
-import dev.fencing.code.checks.earlier.EarlierMakers;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.earlier.EarlierMakers;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks the origin of the arguments of {@code @FencingEpoch} parameters. */
-public final class EpochCheck {
+public final class EpochArgumentCheck {
 
     static final String FIX =
             "Pass the epoch of a FencingToken, a @FencingEpoch parameter or the result of a @ClaimStatement method.";
@@ -32,7 +32,7 @@ public final class EpochCheck {
     private static final String FIX_FOREIGN =
             "Keep what the @ClaimStatement method returned, and pass that. A row that is read again may have the successor's epoch.";
 
-    private EpochCheck() {}
+    private EpochArgumentCheck() {}
 
     public static void check(
             MethodState body, List<MethodState.Passed> arguments, MethodSummaries summaries, FileFindings findings) {
@@ -85,7 +85,7 @@ public final class EpochCheck {
     }
 
     /** In a private helper, unknown origins are resolved or reported when its callers are checked. */
-    static boolean reportsUnknown(MethodState body) {
+    public static boolean reportsUnknown(MethodState body) {
         return body.place()
                 .member()
                 .filter(Permissions.of(body.module())::isCheckedAtCallers)
@@ -95,7 +95,7 @@ public final class EpochCheck {
     /** Whether javac sees only that an epoch goes to a compiled constructor or factory. */
     public static boolean makesObjectOfOtherModule(MethodState body, MethodState.Passed passed) {
         ProgramIndex module = body.module();
-        if (View.of(module) != View.ONE_MODULE) {
+        if (BuildVisibility.of(module) != BuildVisibility.ONE_MODULE) {
             return false;
         }
         Stream<Callee> constructors = body.handed().stream()

@@ -1,25 +1,25 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.epochs;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,8 +40,8 @@ public record EpochOrigins(ProgramIndex module, SourceFile file) {
     }
 
     /** Adds the origin of the value at a range to a finding. */
-    Finding addTo(Finding finding, Span epoch) {
-        CodeSummaries summaries = CodeSummaries.of(CallGraph.of(module));
+    public Finding addTo(Finding finding, Span epoch) {
+        CodeSummaryBuilder summaries = CodeSummaryBuilder.of(CallGraph.of(module));
         return summaries
                 .expression(file, epoch)
                 .flatMap(use -> Budget.separately(() -> origin(use)))

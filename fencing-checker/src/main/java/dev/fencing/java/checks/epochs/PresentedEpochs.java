@@ -1,36 +1,35 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.checks.epochs;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.EpochRequirements;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.checks.sql.EpochCheck;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.dataflow.EpochResults;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.locks.Locks;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.ClaimContext;
-import dev.fencing.code.summary.PassedConstants;
-import dev.fencing.code.summary.WriteClassifier;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.Lambdas;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.text.Expansion;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.flow.evaluation.EpochResults;
+import dev.fencing.java.flow.locks.Locks;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.PassedConstants;
+import dev.fencing.java.jobs.summaries.StatementContext;
+import dev.fencing.java.jobs.summaries.WriteClassifier;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.EpochRequirements;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sqlrules.check.StatementRole;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,7 +112,8 @@ public final class PresentedEpochs {
                         .map(each -> new EpochResults(module)
                                 .evaluate(each, Set.of(position))
                                 .body())
-                        .allMatch(body -> body.uses().stream().anyMatch(use -> reaps(use, ClaimContext.of(body, use))));
+                        .allMatch(body ->
+                                body.uses().stream().anyMatch(use -> reaps(use, StatementContext.of(body, use))));
     }
 
     private boolean reaps(SqlUse use, WriteContext context) {
@@ -130,7 +130,8 @@ public final class PresentedEpochs {
 
     /** Moves a finding at a compiled constructor to the calls that present its object, where the plugin reports it. */
     private Stream<MethodState.Passed> wherePresented(MethodState.Passed made, MethodState body) {
-        if (!(made.source() instanceof Provenance.Other epoch) || !EpochCheck.makesObjectOfOtherModule(body, made)) {
+        if (!(made.source() instanceof Provenance.Other epoch)
+                || !EpochArgumentCheck.makesObjectOfOtherModule(body, made)) {
             return Stream.of(made);
         }
         BodySyntax syntax = body.syntax();
@@ -168,7 +169,7 @@ public final class PresentedEpochs {
 
     /** javac cannot read a mapper file or the body in another module, so the plugin decides. */
     private boolean mayBePresentedOutOfView(MethodState.Handed handed, MethodState body) {
-        if (View.of(module) != View.ONE_MODULE || handed.position() == EpochResults.RECEIVER) {
+        if (BuildVisibility.of(module) != BuildVisibility.ONE_MODULE || handed.position() == EpochResults.RECEIVER) {
             return false;
         }
         Callee callee = handed.to();
@@ -238,7 +239,7 @@ public final class PresentedEpochs {
     private boolean passesOnInBytecode(Argument key) {
         Callee callee = key.callee();
         EpochObjects objects = new EpochObjects(module);
-        if (View.of(module) != View.ONE_MODULE
+        if (BuildVisibility.of(module) != BuildVisibility.ONE_MODULE
                 || key.position() == EpochResults.RECEIVER
                 || !callee.epochs().isEmpty()
                 || callee.parameterTypes().stream()
@@ -291,10 +292,10 @@ public final class PresentedEpochs {
                 .filter(each -> EpochResults.isGiven(each.source()) && presents(each.to(), each.position()))
                 .map(MethodState.Handed::at);
         Stream<Span> bound = body.uses().stream()
-                .flatMap(use -> (isPlain ? boundAsEpoch(use, ClaimContext.of(body, use)) : bound(use))
+                .flatMap(use -> (isPlain ? boundAsEpoch(use, StatementContext.of(body, use)) : bound(use))
                         .filter(each -> EpochResults.isGiven(each.source())
-                                && isFence(use, ClaimContext.of(body, use))
-                                && !reaps(use, ClaimContext.of(body, use))))
+                                && isFence(use, StatementContext.of(body, use))
+                                && !reaps(use, StatementContext.of(body, use))))
                 .map(SqlUse.Bound::at);
         Stream<Span> required = body.requiredEpochs().stream()
                 .filter(each -> EpochResults.isGiven(each.source())
@@ -348,16 +349,16 @@ public final class PresentedEpochs {
         return texts.flatMap(text -> sql
                 .claimCheck(use, text)
                 .map(StatementRole.Check::epoch)
-                .flatMap(epoch -> use.bound(epoch.name(), epoch.ordinal(), Placeholders.in(text)))
+                .flatMap(epoch -> use.bound(epoch.name(), epoch.ordinal(), BindParameters.in(text)))
                 .stream());
     }
 
     private Stream<SqlUse.Bound> bound(SqlUse use) {
         return declared.texts(use).flatMap(text -> {
-            List<String> parameters = Placeholders.names(text);
+            List<String> parameters = BindParameters.names(text);
             return IntStream.range(0, parameters.size())
                     .boxed()
-                    .flatMap(ordinal -> use.bound(parameters.get(ordinal), ordinal, Placeholders.in(text)).stream());
+                    .flatMap(ordinal -> use.bound(parameters.get(ordinal), ordinal, BindParameters.in(text)).stream());
         });
     }
 }

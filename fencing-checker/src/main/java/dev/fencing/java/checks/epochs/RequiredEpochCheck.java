@@ -1,27 +1,27 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.checks.epochs;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.EpochRequirements;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.program.UntracedEpoch;
-import dev.fencing.code.dataflow.EpochResults;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.model.UntracedEpoch;
+import dev.fencing.java.flow.evaluation.EpochResults;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.EpochRequirements;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ import java.util.function.Predicate;
  * {@code EpochNotFromClaim} only if it is known not to be the claim's. If its origin is merely lost, it is
  * {@code UnverifiableEpoch}.
  */
-public record RequiredEpochCheck(TransactionModel model, PresentedEpochs presented, Contexts contexts) {
+public record RequiredEpochCheck(TransactionModel model, PresentedEpochs presented, CallContexts contexts) {
 
     /** Returns the required epochs that are not proved to be the claim's, apart from those that are already judged. */
     public List<MethodState.Passed> unproved(MethodState body, List<MethodState.Passed> judged) {

@@ -1,34 +1,34 @@
-package dev.fencing.code.checks.guards;
+package dev.fencing.java.checks.guards;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Usages;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.result.UnmarkedWriters;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sqlrules.result.UnmarkedWriters;
 import java.io.Writer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -84,7 +84,7 @@ public final class MarkedSessions implements UnmarkedWriters {
                                 epochIsEnough))
                 .findFirst()
                 .map(member -> new Writer(
-                        KotlinLibrary.sourceName(CodeSummaries.fullName(member)),
+                        KotlinLibrary.sourceName(CodeSummaryBuilder.fullName(member)),
                         member.in().file().path(),
                         member.in().file().path().equals(site.path())
                                 ? site.start()
@@ -106,8 +106,8 @@ public final class MarkedSessions implements UnmarkedWriters {
                 return true;
             }
             for (Links.Link link : Links.of(graph).to(member)) {
-                Passage passage = proxies.ofLink(link);
-                if (isAnnotated && passage == Passage.ALWAYS) {
+                ProxyPassage passage = proxies.ofLink(link);
+                if (isAnnotated && passage == ProxyPassage.ALWAYS) {
                     continue;
                 }
                 // A mark belongs to a thread, so that of a caller does not reach an asynchronous callee.
@@ -125,13 +125,13 @@ public final class MarkedSessions implements UnmarkedWriters {
         boolean isUncalled = Links.of(graph).to(member).isEmpty();
         if (isAnnotated) {
             return (isUncalled || new FencedJobMethods(graph).isLifecycleCallback(member))
-                    && ProxyTracer.of(graph).ofEntry(member) != Passage.ALWAYS;
+                    && ProxyTracer.of(graph).ofEntry(member) != ProxyPassage.ALWAYS;
         }
         return isUncalled
                 || (member.hasBody() && EntryPoints.of(graph).of(member).isPresent());
     }
 
-    private boolean changesThread(Links.Link link, Passage passage) {
+    private boolean changesThread(Links.Link link, ProxyPassage passage) {
         Placements placements = Placements.of(graph);
         return (link.places().contains(Placement.ELSEWHERE) && !setsMark(link.caller(), true))
                 || (passage.mayPass()
@@ -166,11 +166,12 @@ public final class MarkedSessions implements UnmarkedWriters {
     /** Whether the proxy of a method marks the session. */
     private boolean isAnnotated(Member member, boolean epochIsEnough) {
         return (epochIsEnough && EntryPoints.of(graph).isJob(member))
-                || (hasProxies() && !new Roles(module).nonJobTables(member).isEmpty());
+                || (hasProxies()
+                        && !new MemberRoles(module).nonJobTables(member).isEmpty());
     }
 
     private boolean marksItself(Member member, boolean epochIsEnough) {
-        return (epochIsEnough && new Roles(module).takes(member, FencingRuntime.TRANSACTION))
+        return (epochIsEnough && new MemberRoles(module).takes(member, FencingRuntime.TRANSACTION))
                 || setsMark(member, epochIsEnough)
                 || Links.of(graph).from(member).stream()
                         .map(Links.Link::callee)

@@ -1,5 +1,5 @@
 /** What Java code tells the guards about its database sessions. */
 @NullMarked
-package dev.fencing.code.checks.guards;
+package dev.fencing.java.checks.guards;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,25 +1,25 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.carriers.CallOperand;
-import dev.fencing.code.execution.BareObjects;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.execution.SecondCallers;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Frameworks;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.flow.carriers.CallOperand;
+import dev.fencing.java.jobs.execution.BareObjects;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.jobs.execution.SecondCallers;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Frameworks;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,13 +85,16 @@ record BareCalls(CallGraph graph, Member job) {
             return;
         }
         for (CallOperand each : calls.get()) {
-            Match runs = runsJob(each);
+            UncertainMatch runs = runsJob(each);
             boolean isOnThis = each.isReceiver()
                     && Trees.isItself(graph.body(each.member()).receiver(each.call()));
             // Two guesses would blame each job for any use of reflection.
-            if ((runs == Match.ALWAYS || (runs == Match.MAYBE && hasJobsClass)) && !isOnThis) {
+            if ((runs == UncertainMatch.ALWAYS || (runs == UncertainMatch.MAYBE && hasJobsClass)) && !isOnThis) {
                 found.add(new Found(
-                        job, origin, new Mention(each.member(), each.call()), hasJobsClass && runs == Match.ALWAYS));
+                        job,
+                        origin,
+                        new Mention(each.member(), each.call()),
+                        hasJobsClass && runs == UncertainMatch.ALWAYS));
             }
         }
     }
@@ -106,24 +109,24 @@ record BareCalls(CallGraph graph, Member job) {
     private boolean isRun(Mention object) {
         return BareObjects.of(graph)
                 .calls(object, job.className())
-                .map(calls -> calls.stream().anyMatch(each -> runsJob(each) != Match.NEVER))
+                .map(calls -> calls.stream().anyMatch(each -> runsJob(each) != UncertainMatch.NEVER))
                 .orElse(true);
     }
 
-    private Match runsJob(CallOperand operand) {
+    private UncertainMatch runsJob(CallOperand operand) {
         TypedBody body = graph.body(operand.member());
         Expression.Call call = operand.call();
         if (new HandOffs(graph).startsTask(operand) && isTask()) {
-            return Match.ALWAYS;
+            return UncertainMatch.ALWAYS;
         } else if (!operand.isReceiver()) {
-            return mayRunInLibrary(body, call, operand.position()) ? Match.MAYBE : Match.NEVER;
+            return mayRunInLibrary(body, call, operand.position()) ? UncertainMatch.MAYBE : UncertainMatch.NEVER;
         } else if (!call.name().equals(job.method().name())
                 || ProxyTracer.of(graph).isOnInjectedBean(body.member(), call)) {
-            return Match.NEVER;
+            return UncertainMatch.NEVER;
         } else if (body.reached(call).contains(job)) {
-            return Match.ALWAYS;
+            return UncertainMatch.ALWAYS;
         }
-        return body.type(body.receiver(call)).isKnown() ? Match.NEVER : Match.MAYBE;
+        return body.type(body.receiver(call)).isKnown() ? UncertainMatch.NEVER : UncertainMatch.MAYBE;
     }
 
     /**

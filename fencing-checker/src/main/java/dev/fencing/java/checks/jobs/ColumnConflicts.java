@@ -1,24 +1,24 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.entity.AlwaysDirty;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.DetachedCopies;
-import dev.fencing.code.entity.NewRows;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.table.FencedTable;
-import dev.fencing.write.Write;
-import dev.fencing.write.Writes;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.jobs.entities.AlwaysDirty;
+import dev.fencing.java.jobs.entities.DetachedCopies;
+import dev.fencing.java.jobs.entities.InsertingSaves;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.MethodWrites;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.Writes;
+import dev.fencing.sqlrules.parse.BindParameters;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +46,7 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
     }
 
     /** Returns the first writer or request that may write the column of a change, which one of the jobs makes. */
-    Optional<Member> writer(Change change, List<Member> jobs, List<Member> requests) {
+    Optional<Member> writer(ObjectChange change, List<Member> jobs, List<Member> requests) {
         Optional<Attribute> changed = attribute(change);
         boolean writesAll = changed.isEmpty()
                 || Budget.separately(() -> mergesCopy(code.below(jobs))).orElse(true);
@@ -66,7 +66,7 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
     }
 
     private boolean savesOldRow(WritingCode.Writes writes) {
-        return ofTable(writes).anyMatch(call -> !NewRows.areSavedBy(orm, writes.member(), call, entity));
+        return ofTable(writes).anyMatch(call -> !InsertingSaves.areSavedBy(orm, writes.member(), call, entity));
     }
 
     /** Removing an element deletes its row, or changes its foreign key. */
@@ -93,7 +93,7 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
                                 || each.statements().stream().anyMatch(found -> mayAssign(found, columns)));
     }
 
-    private boolean mayChange(Change change, Predicate<String> columns) {
+    private boolean mayChange(ObjectChange change, Predicate<String> columns) {
         return orm.changes().affected(change).stream()
                         .anyMatch(each -> !Collections.disjoint(each.rows(), entity.rows()))
                 && attribute(change)
@@ -104,7 +104,7 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
     private boolean mayAssign(MethodWrites.Found statement, Predicate<String> columns) {
         return statement.mayWrite(table.name())
                 && !Writes.onlyInserts(statement.write())
-                && (!(statement.write() instanceof Write.Update update && Placeholders.hasNoGap(update))
+                && (!(statement.write() instanceof Write.Update update && BindParameters.hasNoGap(update))
                         || writes.assigned(statement, table.name()).anyMatch(columns));
     }
 
@@ -113,7 +113,7 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
         for (WritingCode.Writes each : reached) {
             Member member = each.member();
             for (Expression.Call call : ofTable(each).toList()) {
-                if (!NewRows.areSavedBy(orm, member, call, entity)
+                if (!InsertingSaves.areSavedBy(orm, member, call, entity)
                         && (detaches || new DetachedCopies(orm, entity).mayReach(new Mention(member, call)))) {
                     return true;
                 }
@@ -123,7 +123,7 @@ record ColumnConflicts(OrmAnalysis orm, MethodWrites writes, WritingCode code, E
     }
 
     /** Returns the attribute of a change, if it is known. The owner of an embedded object may rename its columns. */
-    private Optional<Attribute> attribute(Change change) {
+    private Optional<Attribute> attribute(ObjectChange change) {
         return change.attribute()
                 .filter(each -> !orm.entities().isEmbeddable(each.owner())
                         && !orm.entities().isEmbeddable(each.target()));

@@ -1,35 +1,35 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.Initiators;
-import dev.fencing.code.checks.advice.JobAdvice;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.execution.Receivers;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.RequestHandlers;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.async.AsyncOperators;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.models.async.AsyncOperators;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.PathReceivers;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.RequestHandlers;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.fixes.Initiators;
+import dev.fencing.java.reporting.fixes.JobAdvice;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -120,7 +120,7 @@ record CurrentJobCheck(CallGraph graph) {
         if (!runsAsItsCaller(caller, link.call(), link.places())) {
             return Optional.empty();
         }
-        return new Receivers(graph).narrow(link, step.receiver()).map(receiver -> {
+        return new PathReceivers(graph).narrow(link, step.receiver()).map(receiver -> {
             boolean isCertain = step.isCertain()
                     && !step.isConditional()
                     && (!receiver.isEmpty() || hasOneTarget(link, step.receiver()));

@@ -1,21 +1,21 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.Handlers;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.models.orm.PersistenceContextCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.flow.models.orm.PersistenceContextCalls;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.HandlerMethods;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,7 +30,7 @@ record DetachedEntities(OrmAnalysis orm, WritingCode effects, TransactionModel t
         CallGraph graph = orm.graph();
         return new FencedJobMethods(graph).keepsTransactions(job)
                 && Links.of(graph).to(job).isEmpty()
-                && !Handlers.of(graph).contains(job)
+                && !HandlerMethods.of(graph).contains(job)
                 && !transactions.mayBegin(member)
                 && !transactions.mayBeInTransaction(member)
                 // Saving another entity may cascade to this one.

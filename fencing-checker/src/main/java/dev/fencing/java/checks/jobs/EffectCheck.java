@@ -1,14 +1,14 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.code.library.ExternalEffects;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Usages;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.ExternalEffects;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.function.Function;
 import java.util.stream.Stream;
 

@@ -1,13 +1,14 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.jobs.execution.EffectCalls;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

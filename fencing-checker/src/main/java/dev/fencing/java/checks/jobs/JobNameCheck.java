@@ -1,13 +1,13 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.NameParts;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.reporting.fixes.NameParts;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Parameter;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,12 +1,12 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.Comparator;
 import java.util.Set;
 

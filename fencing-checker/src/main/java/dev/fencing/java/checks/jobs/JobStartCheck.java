@@ -1,38 +1,38 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.JobAdvice;
-import dev.fencing.code.checks.advice.OrmMessages;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.JobStarts;
-import dev.fencing.code.execution.JobStarts.Opener;
-import dev.fencing.code.execution.JobStarts.Start;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.execution.RuntimePresence;
-import dev.fencing.code.execution.SpringPresence;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.JobStarts;
+import dev.fencing.java.jobs.execution.JobStarts.Opener;
+import dev.fencing.java.jobs.execution.JobStarts.Start;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.RuntimePresence;
+import dev.fencing.java.jobs.execution.SpringPresence;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.MethodWrites;
+import dev.fencing.java.reporting.fixes.JobAdvice;
+import dev.fencing.java.reporting.fixes.OrmMessages;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,7 +138,7 @@ public final class JobStartCheck {
     /** A write with the epoch predicate has no paths, because it is fenced whoever runs it. */
     private Set<FencedTable> withPredicate(Member job) {
         return Links.of(graph).below(List.of(job)).stream()
-                .flatMap(member -> new Roles(graph.module()).fencedWrite(member).stream())
+                .flatMap(member -> new MemberRoles(graph.module()).fencedWrite(member).stream())
                 .flatMap(named -> orm.declarations().fenced().stream()
                         .filter(table -> named.isEmpty() || named.stream().anyMatch(table.name()::matches)))
                 .filter(FencedTable::hasEpochColumn)
@@ -230,6 +230,6 @@ public final class JobStartCheck {
     }
 
     private static boolean hasTransactionalClass(Member member) {
-        return Trees.hasAnnotation(member.in().type().annotations(), Transactions.ANNOTATION);
+        return Trees.hasAnnotation(member.in().type().annotations(), TransactionApis.ANNOTATION);
     }
 }

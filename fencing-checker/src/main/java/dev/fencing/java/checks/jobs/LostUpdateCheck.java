@@ -1,42 +1,42 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.OrmMessages;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.earlier.EarlierPlaces;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityChanges;
-import dev.fencing.code.entity.EntityChanges.Site;
-import dev.fencing.code.entity.NonJobUpdates;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.RowLocks;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.Handlers;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.JobThreadCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.TransactionalAnnotation;
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.mapping.VersionedEntities;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.entities.EntityChanges;
+import dev.fencing.java.jobs.entities.EntityChanges.Site;
+import dev.fencing.java.jobs.entities.LockingLoads;
+import dev.fencing.java.jobs.entities.NonJobUpdates;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.execution.HandlerMethods;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.JobThreadCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.TransactionalAnnotation;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.mapping.VersionedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.reporting.earlier.EarlierPlaces;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.MethodWrites;
+import dev.fencing.java.reporting.fixes.OrmMessages;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -83,7 +83,7 @@ final class LostUpdateCheck {
     void check(Member member, FileFindings findings) {
         Set<FencedTable> reported = new HashSet<>();
         List<Site> sites = changesIn(member).stream()
-                .filter(site -> site.origin().source() == Change.Source.MANAGED)
+                .filter(site -> site.origin().source() == ObjectChange.Source.MANAGED)
                 .toList();
         for (Site site : sites) {
             for (Entity entity : orm.changes().affected(site.origin().change())) {
@@ -123,7 +123,7 @@ final class LostUpdateCheck {
             aboveWriters = Links.of(graph)
                     .above(graph.inFilesWith("NonJobWriter")
                             .filter(each -> orm.changesIn(each).stream()
-                                    .anyMatch(site -> site.origin().source() == Change.Source.PARAMETER)));
+                                    .anyMatch(site -> site.origin().source() == ObjectChange.Source.PARAMETER)));
         }
         // A member's own change comes first, so that its finding stays where a baseline knows it.
         Comparator<Site> inOrder =
@@ -183,7 +183,7 @@ final class LostUpdateCheck {
     }
 
     private List<Member> findRequests(FencedTable table) {
-        Handlers handlers = Handlers.of(graph);
+        HandlerMethods handlers = HandlerMethods.of(graph);
         return paths.reachingWrites().stream()
                 .filter(each -> handlers.contains(each) && paths.tables(each).contains(table))
                 .sorted(Paths.MEMBER_ORDER)
@@ -195,7 +195,7 @@ final class LostUpdateCheck {
     }
 
     /** A change to a collection writes other rows, and a table with an epoch column needs a locked load anyway. */
-    private List<FencedTable> overwritten(Entity entity, Change change) {
+    private List<FencedTable> overwritten(Entity entity, ObjectChange change) {
         boolean writesRow = entity.tracked()
                 && change.attribute().filter(Attribute::isCollection).isEmpty()
                 && !new VersionedEntities(graph.module()).isVersioned(entity.className());
@@ -206,7 +206,7 @@ final class LostUpdateCheck {
 
     private boolean isExposed(Member member, Site site, Entity entity) {
         TypedBody body = graph.body(member);
-        boolean reloaded = new RowLocks(graph.module())
+        boolean reloaded = new LockingLoads(graph.module())
                 .reloaded(body)
                 .anyMatch(each -> each.span().end() < site.at().span().start()
                         && orm.entities().of(body.type(each).name()).contains(entity));

@@ -1,13 +1,13 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.TransactionLoops;
-import dev.fencing.code.execution.TransactionLoops.Commit;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.execution.TransactionLoops;
+import dev.fencing.java.jobs.execution.TransactionLoops.Commit;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
 
 /** Reports a {@code @FencedJob} whose one transaction merges those that a loop would otherwise commit one by one. */

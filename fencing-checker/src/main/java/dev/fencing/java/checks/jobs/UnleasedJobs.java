@@ -1,14 +1,14 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

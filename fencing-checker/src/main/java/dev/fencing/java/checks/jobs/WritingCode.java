@@ -1,22 +1,22 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.file.MethodWrites;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.models.orm.PersistenceContextCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Callee;
-import dev.fencing.table.TableName;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.models.orm.PersistenceContextCalls;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.entities.SavingCalls;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.MethodWrites;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ final class WritingCode {
      */
     record Writes(
             Member member,
-            List<Change> changes,
+            List<ObjectChange> changes,
             List<Expression.Call> saves,
             List<MethodWrites.Found> statements,
             boolean writesUnknown,
@@ -65,8 +65,9 @@ final class WritingCode {
         if (writersByTable == null) {
             Map<String, List<Member>> found = new HashMap<>();
             for (Member member : orm.graph().inFilesWith("NonJobWriter").toList()) {
-                for (TableName listed :
-                        new Roles(orm.graph().module()).nonJobTables(member).keySet()) {
+                for (TableName listed : new MemberRoles(orm.graph().module())
+                        .nonJobTables(member)
+                        .keySet()) {
                     found.computeIfAbsent(listed.name(), key -> new ArrayList<>())
                             .add(member);
                 }
@@ -85,8 +86,8 @@ final class WritingCode {
 
     private Writes read(TypedBody body) {
         Member member = body.member();
-        List<Change> changes = orm.changes().in(member).stream()
-                .filter(site -> site.origin().source() != Change.Source.SAVED
+        List<ObjectChange> changes = orm.changes().in(member).stream()
+                .filter(site -> site.origin().source() != ObjectChange.Source.SAVED
                         && !orm.changes().isLeftToCallers(member, site))
                 .map(site -> site.origin().change())
                 .toList();

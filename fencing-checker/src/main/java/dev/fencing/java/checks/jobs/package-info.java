@@ -1,5 +1,5 @@
 /** Checks the settings of jobs, how they are started, and what they send. */
 @NullMarked
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.checks.jobs;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,37 +1,37 @@
-package dev.fencing.code.mappers;
+package dev.fencing.java.checks.mappers;
 
-import dev.fencing.code.checks.entities.EntityCheck;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.result.Results;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.checks.entities.EntityCheck;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.ProgramIndex;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.MappedClass;
-import dev.fencing.table.MappedRelation;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sql.tables.MappedRelation;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks the cascades that mapping files declare. */
-public final class MappedRelations {
+public final class MappedCascadeCheck {
 
     private final ProgramIndex module;
     private final Declarations declarations;
-    private final SqlChecker checker;
+    private final SqlRules checker;
 
-    public MappedRelations(ProgramIndex module, Declarations declarations, LocalDate today) {
+    public MappedCascadeCheck(ProgramIndex module, Declarations declarations, LocalDate today) {
         this.module = module;
         this.declarations = declarations;
-        this.checker = new SqlChecker(declarations, today);
+        this.checker = new SqlRules(declarations, today);
     }
 
     /** Checks the associations of a class. */
@@ -73,7 +73,7 @@ public final class MappedRelations {
                 .appendAt("TRUNCATE TABLE " + table.name(), relation.start())
                 .build();
         CheckResult found = checker.mapper(relation.path(), module.sql().parse(text), Optional.empty(), Notation.SQL);
-        return Results.map(found, each -> inWords(each, table), MappedRelations::inWords);
+        return ResultFilters.map(found, each -> inWords(each, table), MappedCascadeCheck::inWords);
     }
 
     private static Finding inWords(Finding finding, FencedTable table) {

@@ -1,26 +1,26 @@
-package dev.fencing.code.mappers;
+package dev.fencing.java.checks.mappers;
 
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.ProgramIndex;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Checks the entity queries in mapping files. Any code can execute them by name. */
-public final class MappedQueries {
+public final class MappedQueryCheck {
 
     private static final JavaPlace ANYWHERE =
             new JavaPlace(new Permission.FencedWrite(List.of(), ""), false, false, true, Bindings.unknown());
@@ -28,8 +28,8 @@ public final class MappedQueries {
     private final EntityQueries queries;
     private final Set<String> known;
 
-    public MappedQueries(ProgramIndex module, Declarations declarations, SqlChecker sql, LocalDate today) {
-        this.queries = EntityQueries.of(Entities.of(module), declarations, IndirectWrites.NONE, sql, today);
+    public MappedQueryCheck(ProgramIndex module, Declarations declarations, SqlRules sql, LocalDate today) {
+        this.queries = EntityQueries.of(Entities.of(module), declarations, IndirectWriteFinder.NONE, sql, today);
         this.known = Entities.of(module).all().stream()
                 .map(entity -> TableName.of(entity.name()).name())
                 .collect(Collectors.toUnmodifiableSet());

@@ -1,27 +1,27 @@
-package dev.fencing.code.mappers;
+package dev.fencing.java.checks.mappers;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.BoundTickets;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.paths.JobConnections;
-import dev.fencing.code.queries.StatementParameters;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.summary.ClaimContext;
-import dev.fencing.code.summary.PassedConstants;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.flow.queries.StatementParameters;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.paths.JobConnections;
+import dev.fencing.java.jobs.summaries.PassedConstants;
+import dev.fencing.java.jobs.summaries.StatementContext;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.reporting.file.BoundTickets;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.TextExpression;
+import dev.fencing.sqlrules.parse.BindParameters;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +36,10 @@ public final class MapperMethods {
 
     /** Whether only fenced jobs call a method, which is given by its qualified name, on the pool of their lease. */
     public static boolean runsOnlyInJobs(ProgramIndex module, String method) {
-        View.WHOLE_BUILD.applyTo(module);
+        BuildVisibility.WHOLE_BUILD.applyTo(module);
         CallGraph graph = CallGraph.of(module);
-        JobConnections jobs =
-                module.shared(JobConnections.class, "", () -> new JobConnections(graph, new Contexts(graph, Set.of())));
+        JobConnections jobs = module.shared(
+                JobConnections.class, "", () -> new JobConnections(graph, new CallContexts(graph, Set.of())));
         List<Member> declared = graph.declared(Names.parent(method), Names.simple(method));
         return !declared.isEmpty() && declared.stream().allMatch(jobs::coverCalls);
     }
@@ -76,18 +76,18 @@ public final class MapperMethods {
                 (name, ordinal) -> use.bound(
                                 name,
                                 ordinal,
-                                new Placeholders(method.parameters().size()))
+                                new BindParameters(method.parameters().size()))
                         .map(new BoundTickets(module, known, Optional.of(method))::origin)
                         .orElseGet(Provenance.Unknown::new),
                 Optional.of(StatementParameters.named(known, method, epochs)),
-                ClaimContext.configured(
+                StatementContext.configured(
                         module,
                         known,
                         Optional.of(method),
                         new WriteContext(
                                 false,
                                 false,
-                                new Roles(module).nonJobTables(known, Optional.of(method)),
+                                new MemberRoles(module).nonJobTables(known, Optional.of(method)),
                                 List.of(),
                                 PassedConstants.of(module)
                                         .contextOf(new Member(known, method), use)

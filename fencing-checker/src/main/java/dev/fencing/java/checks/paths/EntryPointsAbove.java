@@ -1,17 +1,17 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.types.Usages;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CallPaths.Origin;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CallPaths.Origin;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.Usages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the entry points above some code, and tells a baseline which of them are jobs. */
-final class Beginnings {
+final class EntryPointsAbove {
 
     /**
      * An entry point.
@@ -40,7 +40,7 @@ final class Beginnings {
     private final JobNames jobs;
     private final IdentityHashMap<Object, List<Beginning>> above = new IdentityHashMap<>();
 
-    Beginnings(CallGraph graph) {
+    EntryPointsAbove(CallGraph graph) {
         this.graph = graph;
         this.jobs = new JobNames(graph);
     }
@@ -52,7 +52,7 @@ final class Beginnings {
 
     /** Returns the jobs that run some code, or that read the constant in which it stands. */
     Stream<Beginning> ofJobs(Mention code) {
-        boolean seesBuild = View.of(graph.module()) == View.WHOLE_BUILD;
+        boolean seesBuild = BuildVisibility.of(graph.module()) == BuildVisibility.WHOLE_BUILD;
         return users(code).stream()
                 .flatMap(use -> Stream.concat(beginningAt(use, List.of()).stream(), above(use.member()).stream()))
                 .filter(each -> each.origin() == Origin.JOB && (seesBuild || !each.uncalled()));
@@ -89,7 +89,7 @@ final class Beginnings {
             for (Links.Link link : links) {
                 Member caller = link.caller();
                 boolean isNew = seen.add(caller);
-                if (caller.isCompiled() && View.of(graph.module()) == View.ONE_MODULE) {
+                if (caller.isCompiled() && BuildVisibility.of(graph.module()) == BuildVisibility.ONE_MODULE) {
                     // An earlier module calls it through an interface, maybe in a job.
                     found.add(new Beginning(Origin.UNSEEN, callee.calls(), List.of(), false));
                 }

@@ -1,16 +1,16 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.paths.CodeTokens;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.CallPaths.Job;
+import dev.fencing.finding.CallPaths.Job;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.jobs.paths.CodeTokens;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +84,7 @@ final class JobNames {
         return new Job(
                 member.method().parameters().stream()
                         .map(each -> Names.simple(each.type().replace("[]", "")))
-                        .collect(Collectors.joining(", ", CodeSummaries.name(member) + "(", ")")),
+                        .collect(Collectors.joining(", ", CodeSummaryBuilder.name(member) + "(", ")")),
                 CodeTokens.of(graph, member, triggers.isEmpty() ? List.of(member.method()) : triggers),
                 member.method().span().start(),
                 hasNoOverload(member),
@@ -99,7 +99,7 @@ final class JobNames {
                         .ingredients(each)
                         .anyMatch(part -> part.span().equals(code.span()))));
         return new Job(
-                CodeSummaries.name(member) + "/" + call.name() + "#"
+                CodeSummaryBuilder.name(member) + "/" + call.name() + "#"
                         + CodeTokens.of(graph, member, arguments.getOrDefault(false, List.of()))
                                 .substring(0, 6),
                 CodeTokens.of(

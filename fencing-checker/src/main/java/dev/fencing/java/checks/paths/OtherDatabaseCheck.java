@@ -1,34 +1,34 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.paths.DynamicPools;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.SessionFactories;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.Allowance;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.flow.state.AllowanceAnnotation;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.DynamicPools;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.SessionFactories;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -130,7 +130,7 @@ public final class OtherDatabaseCheck {
 
     /** The report must not count such a write as fenced. */
     private static WriteSite unfenced(WriteSite site, Found found, FileFindings findings) {
-        for (Allowance allowance : findings.allowances(found.cause().member())) {
+        for (AllowanceAnnotation allowance : findings.allowances(found.cause().member())) {
             if (allowance.covers(found.write().reach().table().name())) {
                 return site.allowed(allowance.reason());
             }
@@ -286,7 +286,7 @@ public final class OtherDatabaseCheck {
 
     private Optional<Cause> ofFactory(PathStep step) {
         return factories(step)
-                .filter(each -> each.isOnOtherPool() != Match.NEVER)
+                .filter(each -> each.isOnOtherPool() != UncertainMatch.NEVER)
                 .map(each -> Cause.possible(Member.initializers(each.in()), each.at(), "The factory " + each.name()))
                 .findFirst();
     }

@@ -1,49 +1,49 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.LeaseFixes;
-import dev.fencing.code.checks.advice.PathFixes;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.claims.CausalLinks;
-import dev.fencing.code.checks.entities.OrmRules;
-import dev.fencing.code.checks.entities.OrmRules.Fault;
-import dev.fencing.code.checks.entities.OrmWrites;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.goals.CheckedWrites;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.Contexts.Context;
-import dev.fencing.code.execution.Handlers;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.Reach.Verdict;
-import dev.fencing.code.paths.Remedies;
-import dev.fencing.code.paths.ReportedPath;
-import dev.fencing.code.paths.UnclearInjection;
-import dev.fencing.code.paths.WideCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.state.Allowance;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.Causality;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Interleaving;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.message.Language;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.Causality;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Interleaving;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.checks.entities.OrmRules;
+import dev.fencing.java.checks.entities.OrmRules.Fault;
+import dev.fencing.java.checks.entities.OrmWrites;
+import dev.fencing.java.claims.fixes.CausalLinks;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.goals.CheckedWrites;
+import dev.fencing.java.flow.state.AllowanceAnnotation;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.CallContexts.Context;
+import dev.fencing.java.jobs.execution.HandlerMethods;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.FindingPlacement;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.jobs.paths.Reach.Verdict;
+import dev.fencing.java.jobs.paths.ReportedPath;
+import dev.fencing.java.jobs.paths.UnclearInjection;
+import dev.fencing.java.jobs.paths.WideCalls;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.fixes.LeaseFixes;
+import dev.fencing.java.reporting.fixes.PathFixes;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sqlrules.message.Language;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,8 +58,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges each path to a write, and lists the writes and entry points. The paths that {@link Remedies} brings to one
- * place share a finding.
+ * Judges each path to a write, and lists the writes and entry points. The paths that {@link FindingPlacement} brings to
+ * one place share a finding.
  */
 public final class PathCheck {
 
@@ -82,7 +82,7 @@ public final class PathCheck {
             .thenComparingInt(route -> route.steps().size());
 
     private final CallGraph graph;
-    private final Contexts contexts;
+    private final CallContexts contexts;
     private final Paths paths;
     private final CheckedWrites checked;
     private final OrmRules rules;
@@ -90,7 +90,7 @@ public final class PathCheck {
     private final OrmAnalysis orm;
     private final PathEvidence descriptions;
     private final boolean checksEveryFile;
-    private @Nullable Remedies remedies;
+    private @Nullable FindingPlacement remedies;
 
     /**
      * Creates the check.
@@ -110,8 +110,8 @@ public final class PathCheck {
     }
 
     /** Adds the findings and writes of a file, and returns its entry points. */
-    public List<EntryPoint> check(SourceFile file, FileFindings findings) {
-        Set<EntryPoint> entries = new LinkedHashSet<>();
+    public List<ReportedEntryPoint> check(SourceFile file, FileFindings findings) {
+        Set<ReportedEntryPoint> entries = new LinkedHashSet<>();
         for (Member member : graph.members(file)) {
             List<ReportedPath> beginning =
                     paths.steps(member).stream().flatMap(this::beginningAt).toList();
@@ -161,9 +161,9 @@ public final class PathCheck {
                 "Let the callers share one method that makes this call, or give the receiver a narrower type.");
     }
 
-    private Optional<Remedies> remedies() {
+    private Optional<FindingPlacement> remedies() {
         if (checksEveryFile && remedies == null) {
-            remedies = new Remedies(orm, paths);
+            remedies = new FindingPlacement(orm, paths);
         }
         return Optional.ofNullable(remedies);
     }
@@ -198,7 +198,7 @@ public final class PathCheck {
         if (routes.isEmpty()) {
             return Set.of();
         }
-        List<Allowance> allowances = findings.allowances(member);
+        List<AllowanceAnnotation> allowances = findings.allowances(member);
         Predicate<ReportedPath> isAllowed = route -> allowances.stream()
                 .anyMatch(each -> each.covers(route.step().reach().table().name()));
         boolean hasError =
@@ -218,7 +218,7 @@ public final class PathCheck {
         for (List<ReportedPath> group : groups.values()) {
             ReportedPath route = group.get(0);
             Finding finding = finding(group);
-            Optional<Allowance> allowance = findings.add(allowances, finding);
+            Optional<AllowanceAnnotation> allowance = findings.add(allowances, finding);
             allowance.ifPresent(any -> allowed.add(table(route)));
             Set<Span> listed = new HashSet<>();
             for (ReportedPath rejected : group) {
@@ -304,7 +304,7 @@ public final class PathCheck {
                 && !first.reach().table().requestsMayWrite()
                 && first.reach().staysWithCaller()
                 && first.start().isEmpty()
-                && Handlers.of(graph).contains(first.member());
+                && HandlerMethods.of(graph).contains(first.member());
     }
 
     /** The worker of a claim table needs a claim check and no lease, even if other jobs use the runtime. */
@@ -398,7 +398,7 @@ public final class PathCheck {
     private static Need need(ReportedPath route) {
         if (!route.isMoved()) {
             return route.verdict() == Verdict.REJECTED
-                            && Remedies.NO_JOB.contains(route.start())
+                            && FindingPlacement.NO_JOB.contains(route.start())
                             && route.start() != Start.ESCAPED
                     ? Need.WRITER
                     : Need.OWN;
@@ -434,7 +434,7 @@ public final class PathCheck {
                             : each.reason(reach.table()).isPresent()
                                     || (reach.isCovered() && !each.start().isBackground()))) {
                 findings.addUnlessListed(
-                        Contexts.areFenced(all)
+                        CallContexts.areFenced(all)
                                 ? site.coveredBy(WriteSite.Cover.JOB)
                                 : all.isEmpty()
                                         ? site.allowed("No caller in this module")
@@ -445,23 +445,23 @@ public final class PathCheck {
         });
     }
 
-    private EntryPoint entryPoint(ReportedPath path, boolean allowed) {
+    private ReportedEntryPoint entryPoint(ReportedPath path, boolean allowed) {
         PathStep step = path.step();
-        EntryPoint.Status status = switch (path.verdict()) {
+        ReportedEntryPoint.Status status = switch (path.verdict()) {
             case ACCEPTED ->
                 path.start() == Start.JOB
                                 || path.start() == Start.ASSUMED
                                 || step.reach().check() == Reach.Check.PROVED
-                        ? EntryPoint.Status.FENCED
-                        : EntryPoint.Status.NOT_A_JOB;
-            case UNKNOWN -> EntryPoint.Status.UNKNOWN;
-            case REJECTED -> EntryPoint.Status.UNFENCED;
+                        ? ReportedEntryPoint.Status.FENCED
+                        : ReportedEntryPoint.Status.NOT_A_JOB;
+            case UNKNOWN -> ReportedEntryPoint.Status.UNKNOWN;
+            case REJECTED -> ReportedEntryPoint.Status.UNFENCED;
         };
-        return new EntryPoint(
+        return new ReportedEntryPoint(
                 step.table(),
                 PathMessages.name(step.member()),
                 PathMessages.kind(path),
-                allowed ? EntryPoint.Status.ALLOWED : status,
+                allowed ? ReportedEntryPoint.Status.ALLOWED : status,
                 step.member().in().file().path(),
                 step.member().method().span().start(),
                 path.start() == Start.REQUEST || path.start() == Start.HANDLER);

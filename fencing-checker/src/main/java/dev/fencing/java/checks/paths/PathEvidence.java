@@ -1,34 +1,34 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.entities.OrmWrites;
-import dev.fencing.code.checks.paths.Beginnings.Beginning;
-import dev.fencing.code.entity.EntityOrigins;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.ReachedWrite;
-import dev.fencing.code.paths.ReportedPath;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CallPaths.Origin;
-import dev.fencing.rule.CallPaths.Place;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.EntityOperations;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CallPaths.Origin;
+import dev.fencing.finding.CallPaths.Place;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.EntityOperations;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.checks.entities.OrmWrites;
+import dev.fencing.java.checks.paths.EntryPointsAbove.Beginning;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.entities.EntityOrigins;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.jobs.paths.ReachedWrite;
+import dev.fencing.java.jobs.paths.ReportedPath;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.AbstractList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -47,12 +47,12 @@ final class PathEvidence {
     private final Paths paths;
 
     private final Map<PathStep.Key, CodeSummary> writes = new HashMap<>();
-    private final Beginnings beginnings;
+    private final EntryPointsAbove beginnings;
 
     PathEvidence(OrmAnalysis orm, Paths paths) {
         this.copies = orm.origins().withCopies();
         this.graph = orm.graph();
-        this.beginnings = new Beginnings(graph);
+        this.beginnings = new EntryPointsAbove(graph);
         this.paths = paths;
     }
 
@@ -79,9 +79,9 @@ final class PathEvidence {
     private Stream<Place> summarised(ReachedWrite reached, List<ReportedPath> routes) {
         PathStep step = reached.step();
         PathWrite write = step.own().orElseGet(() -> new PathWrite(step.at(), step.reach()));
-        CodeSummaries summaries = CodeSummaries.of(graph);
+        CodeSummaryBuilder summaries = CodeSummaryBuilder.of(graph);
         Stream<CodeSummary> all;
-        if (CodeSummaries.hasComputedPart(write)) {
+        if (CodeSummaryBuilder.hasComputedPart(write)) {
             all = routes.stream()
                     .map(route -> Stream.concat(route.steps().stream(), reached.path().stream())
                             .toList())
@@ -89,7 +89,7 @@ final class PathEvidence {
         } else if (isDirtyCheck(write)) {
             List<String> callees = write.at() instanceof Expression.Call call
                     ? graph.body(step.member()).targets(call).stream()
-                            .map(CodeSummaries::name)
+                            .map(CodeSummaryBuilder::name)
                             .toList()
                     : List.of();
             // Each attribute counts on its own, so that setters can be gathered in a helper.
@@ -236,7 +236,7 @@ final class PathEvidence {
     private static Place place(Member member, Finding at) {
         return new Place(
                 member.className(),
-                CodeSummaries.name(member),
+                CodeSummaryBuilder.name(member),
                 member.in().file().text(),
                 at);
     }

@@ -1,13 +1,13 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityOrigins;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.jobs.entities.EntityOrigins;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -51,12 +51,13 @@ final class SavedObjects {
                 continue;
             }
             TypedBody body = graph.body(member);
-            Set<Change.Origin> origins = copies.of(body, body.operands(call, next.position(), false));
-            if (origins.isEmpty() || origins.stream().anyMatch(each -> each.source() == Change.Source.COPY)) {
+            Set<ObjectChange.Origin> origins = copies.of(body, body.operands(call, next.position(), false));
+            if (origins.isEmpty() || origins.stream().anyMatch(each -> each.source() == ObjectChange.Source.COPY)) {
                 return true;
             }
-            for (Change.Origin origin : origins) {
-                if (origin.source() == Change.Source.PARAMETER && seen.add(new Visit(member, origin.parameter()))) {
+            for (ObjectChange.Origin origin : origins) {
+                if (origin.source() == ObjectChange.Source.PARAMETER
+                        && seen.add(new Visit(member, origin.parameter()))) {
                     callers(member).forEach(caller -> pending.add(new Operand(caller, origin.parameter())));
                 }
             }

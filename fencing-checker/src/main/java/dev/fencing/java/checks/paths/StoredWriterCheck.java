@@ -1,19 +1,19 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.function.Predicate;
 
 /**

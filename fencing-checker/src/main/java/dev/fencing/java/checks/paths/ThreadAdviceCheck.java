@@ -1,19 +1,19 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.commit.spring.SpringModel;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.spring.SpringModel;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Warns of an aspect that takes a job's write off its thread, as with {@code pool.submit(() -> call.proceed())}. Its
  * pointcut is only a guess.
  */
-public record ThreadAdviceCheck(CallGraph graph, Contexts contexts, Paths paths) {
+public record ThreadAdviceCheck(CallGraph graph, CallContexts contexts, Paths paths) {
 
     private static final String PROCEED = "proceed";
 
@@ -68,6 +68,6 @@ public record ThreadAdviceCheck(CallGraph graph, Contexts contexts, Paths paths)
         return step.start().isEmpty()
                 && step.reach().reliesOnLease()
                 && !EntryPoints.of(graph).isJob(step.member())
-                && contexts.of(step.member()).stream().anyMatch(Contexts.Context::isFenced);
+                && contexts.of(step.member()).stream().anyMatch(CallContexts.Context::isFenced);
     }
 }

@@ -1,14 +1,14 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.carriers.Arrival;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.flow.carriers.Arrival;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,19 +20,19 @@ import java.util.stream.Stream;
  * background.run(() -> log.info("done"));   // in a job, which does not trigger that write
  * }</pre>
  */
-sealed interface Payload {
+sealed interface TriggerPayload {
 
     /** Returns the payload as a call of its member sees it, or nothing if that call passes another one. */
-    Stream<Payload> at(CallGraph graph, Member caller, Expression.Call call);
+    Stream<TriggerPayload> at(CallGraph graph, Member caller, Expression.Call call);
 
     /** A payload that does not depend on the callers. */
-    enum Own implements Payload {
+    enum Own implements TriggerPayload {
         KNOWN,
         /** The code may also start another task or event instead. */
         POSSIBLE;
 
         @Override
-        public Stream<Payload> at(CallGraph graph, Member caller, Expression.Call call) {
+        public Stream<TriggerPayload> at(CallGraph graph, Member caller, Expression.Call call) {
             return Stream.of(this);
         }
     }
@@ -43,10 +43,10 @@ sealed interface Payload {
      * @param maker the member that creates it
      * @param type its class, or an empty string for a lambda
      */
-    record Task(Member maker, String type, Arrival arrival) implements Payload {
+    record Task(Member maker, String type, Arrival arrival) implements TriggerPayload {
 
         /** Returns the payload of a call that has the task among its operands. */
-        Payload in(CallGraph graph, Member member, Expression.Call call) {
+        TriggerPayload in(CallGraph graph, Member member, Expression.Call call) {
             TypedBody body = graph.body(member);
             if (Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
                     .anyMatch(operand -> isAlwaysTask(graph, new Mention(member, operand)))) {
@@ -59,7 +59,7 @@ sealed interface Payload {
         }
 
         @Override
-        public Stream<Payload> at(CallGraph graph, Member caller, Expression.Call call) {
+        public Stream<TriggerPayload> at(CallGraph graph, Member caller, Expression.Call call) {
             return arrival.through(caller, call).map(each -> new Task(maker, type, each).in(graph, caller, call));
         }
 
@@ -80,10 +80,10 @@ sealed interface Payload {
     }
 
     /** An event that a member gets in a parameter, whose type does not show whether the listener receives it. */
-    record Event(Member listener, int position) implements Payload {
+    record Event(Member listener, int position) implements TriggerPayload {
 
         @Override
-        public Stream<Payload> at(CallGraph graph, Member caller, Expression.Call call) {
+        public Stream<TriggerPayload> at(CallGraph graph, Member caller, Expression.Call call) {
             TypedBody body = graph.body(caller);
             boolean passesArguments = !body.targets(call).isEmpty()
                     || ThreadTransactions.eventMethods().contains(call.name());
@@ -99,7 +99,7 @@ sealed interface Payload {
         }
 
         /** Spring also selects a listener by its type arguments, which the event tells only at run time. */
-        private Payload received() {
+        private TriggerPayload received() {
             boolean isGeneric = listener.method().parameters().stream()
                     .anyMatch(each -> !each.arguments().isEmpty());
             return isGeneric ? Own.POSSIBLE : Own.KNOWN;
@@ -111,7 +111,7 @@ sealed interface Payload {
                     .anyMatch(each -> graph.module().isSubtype(type, each));
         }
 
-        private Stream<Payload> of(CallGraph graph, Mention event) {
+        private Stream<TriggerPayload> of(CallGraph graph, Mention event) {
             String type = graph.body(event.member()).type(event.at()).name();
             if (isReceived(graph, type)) {
                 return Stream.of(received());

@@ -1,29 +1,29 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.paths.Triggers.Kind;
-import dev.fencing.code.checks.paths.Triggers.Trigger;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.Reach.Verdict;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.checks.paths.Triggers.Kind;
+import dev.fencing.java.checks.paths.Triggers.Trigger;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.jobs.paths.Reach.Verdict;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +60,7 @@ public final class TriggeredWriterCheck {
     private record Visit(
             Member member,
             Optional<Expression> call,
-            Payload payload,
+            TriggerPayload payload,
             boolean isOutside,
             boolean isCertain,
             boolean isAtLimit) {
@@ -69,11 +69,12 @@ public final class TriggeredWriterCheck {
         }
 
         boolean isError() {
-            return isCertain && payload == Payload.Own.KNOWN;
+            return isCertain && payload == TriggerPayload.Own.KNOWN;
         }
     }
 
-    private record Key(Member member, Optional<Span> call, Payload payload, boolean isOutside, boolean isCertain) {}
+    private record Key(
+            Member member, Optional<Span> call, TriggerPayload payload, boolean isOutside, boolean isCertain) {}
 
     private record Found(PathStep write, Visit job) {
         Member reportedIn() {
@@ -82,7 +83,7 @@ public final class TriggeredWriterCheck {
     }
 
     private final CallGraph graph;
-    private final Contexts contexts;
+    private final CallContexts contexts;
     private final Paths paths;
     private final Triggers triggers;
     private @Nullable Map<Member, List<Found>> found;
@@ -181,8 +182,9 @@ public final class TriggeredWriterCheck {
     }
 
     /** A helper may wrap its task in a decorator. What runs that one is then known to get the task from the helper. */
-    private Stream<Trigger> carrying(Trigger trigger, Payload payload) {
-        if (!(payload instanceof Payload.Task) || !(trigger.call().orElse(null) instanceof Expression.Call call)) {
+    private Stream<Trigger> carrying(Trigger trigger, TriggerPayload payload) {
+        if (!(payload instanceof TriggerPayload.Task)
+                || !(trigger.call().orElse(null) instanceof Expression.Call call)) {
             return Stream.of(trigger);
         }
         List<Trigger> passing = payload.at(graph, trigger.member(), call)

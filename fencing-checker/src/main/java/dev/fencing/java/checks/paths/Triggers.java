@@ -1,37 +1,37 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.carriers.CallOperand;
-import dev.fencing.code.carriers.ForeignFlow;
-import dev.fencing.code.commit.spring.SpringModel;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.execution.BareObjects;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.execution.SecondCallers;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.Usages;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.carriers.CallOperand;
+import dev.fencing.java.flow.carriers.ForeignFlow;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.entities.SavingCalls;
+import dev.fencing.java.jobs.execution.BareObjects;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.jobs.execution.SecondCallers;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.spring.SpringModel;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -59,9 +59,9 @@ final class Triggers {
     }
 
     /** A call in a member, or else all of that member. */
-    record Trigger(Member member, Optional<Expression> call, Kind kind, Payload payload) {
+    record Trigger(Member member, Optional<Expression> call, Kind kind, TriggerPayload payload) {
         Trigger(Member member, Optional<Expression> call, Kind kind) {
-            this(member, call, kind, Payload.Own.KNOWN);
+            this(member, call, kind, TriggerPayload.Own.KNOWN);
         }
     }
 
@@ -161,7 +161,7 @@ final class Triggers {
         for (Links.Link link : Links.of(graph).to(listener)) {
             if (leavesThread
                     && ThreadTransactions.eventMethods().contains(link.call().name())) {
-                new Payload.Event(listener, 0)
+                new TriggerPayload.Event(listener, 0)
                         .at(graph, link.caller(), link.call())
                         .forEach(event -> found.add(
                                 new Trigger(link.caller(), Optional.of(link.call()), Kind.OTHER_THREAD, event)));
@@ -277,8 +277,8 @@ final class Triggers {
         for (CallOperand each : calls.get()) {
             Optional<Kind> kind = place(each, asTask);
             kind.ifPresent(place -> {
-                Payload task =
-                        new Payload.Task(object.member(), type, each.arrival()).in(graph, each.member(), each.call());
+                TriggerPayload task = new TriggerPayload.Task(object.member(), type, each.arrival())
+                        .in(graph, each.member(), each.call());
                 found.add(new Trigger(each.member(), Optional.of(each.call()), place, task));
             });
             // A library that is given the callback may keep it as a subscriber.

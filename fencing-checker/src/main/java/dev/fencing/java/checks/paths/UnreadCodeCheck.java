@@ -1,27 +1,27 @@
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.Demand;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.summaries.MemberSelector;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** Reports a Kotlin function of which only the calls are known, if those can reach a protected table. */
-public record UnreadCodeCheck(CallGraph graph, Paths paths, Demand demand) {
+public record UnreadCodeCheck(CallGraph graph, Paths paths, MemberSelector demand) {
 
     public void check(SourceFile file, FileFindings findings) {
         if (!file.isKotlin() || !file.text().contains(KotlinLibrary.UNREAD)) {

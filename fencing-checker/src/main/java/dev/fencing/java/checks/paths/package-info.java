@@ -1,5 +1,5 @@
 /** Judges the paths to each write, and reports the rejected ones. */
 @NullMarked
-package dev.fencing.code.checks.paths;
+package dev.fencing.java.checks.paths;
 
 import org.jspecify.annotations.NullMarked;

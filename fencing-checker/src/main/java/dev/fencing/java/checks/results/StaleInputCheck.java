@@ -1,33 +1,33 @@
-package dev.fencing.code.checks.results;
+package dev.fencing.java.checks.results;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.cfg.Taint;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.mapping.VersionedEntities;
-import dev.fencing.code.queries.AnnotationSql;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.InputReads;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.summary.RowAccess;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.ClaimCallers;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.Declarations;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.queries.AnnotationSql;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.summaries.ExternalReads;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.jobs.summaries.RowAccess;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.mapping.VersionedEntities;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.MethodsLeadingToClaims;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.cfg.Taint;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.tables.Declarations;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -57,7 +57,7 @@ public final class StaleInputCheck {
     private final ProgramIndex module;
     private final Declarations declarations;
     private final MethodSummaries summaries;
-    private final InputReads reads;
+    private final ExternalReads reads;
     private final UpdateKeys keys;
     private final boolean hasOwnLock;
     private final Fixpoint<StaleCall, Boolean> storing = new Fixpoint<>(
@@ -67,7 +67,7 @@ public final class StaleInputCheck {
         this.module = module;
         this.declarations = declarations;
         this.summaries = summaries;
-        this.reads = new InputReads(module, summaries);
+        this.reads = new ExternalReads(module, summaries);
         this.keys = new UpdateKeys(module, declarations, summaries);
         this.hasOwnLock = EpochTypes.of(module).claimMethods().stream()
                 .anyMatch(each -> module.methods().externalArbiter(each).isPresent());
@@ -124,7 +124,7 @@ public final class StaleInputCheck {
     private boolean drawsToken(MethodState body, Expression code) {
         if (!hasOwnLock
                 || !(code instanceof Expression.Call call)
-                || !ClaimCallers.of(module).has(call.name())) {
+                || !MethodsLeadingToClaims.of(module).has(call.name())) {
             return false;
         }
         CallGraph graph = CallGraph.of(module);
@@ -163,7 +163,7 @@ public final class StaleInputCheck {
         boolean namesRuntime = module.type(callee.owner())
                 .filter(in -> module.mentions().contains(in.file(), "dev.fencing.runtime"))
                 .isPresent();
-        return (namesRuntime || (hasOwnLock && ClaimCallers.of(module).has(callee.name())))
+        return (namesRuntime || (hasOwnLock && MethodsLeadingToClaims.of(module).has(callee.name())))
                 && summaries.bodies(callee).stream()
                         .anyMatch(body -> !leased(body).isEmpty());
     }

@@ -1,31 +1,31 @@
-package dev.fencing.code.checks.results;
+package dev.fencing.java.checks.results;
 
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.results.Fact;
-import dev.fencing.code.results.RejectionSummary;
-import dev.fencing.code.results.ResultAnalysis;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.BodyCalls;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.parse.KeyLists;
-import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.rejections.RejectionFact;
+import dev.fencing.java.flow.rejections.RejectionSummary;
+import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.summaries.BodyCalls;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sqlrules.parse.KeyLists;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -90,7 +90,7 @@ public final class TestedWriteCheck {
                         .findFirst()
                         .ifPresent(next -> problems.add(continued(write, next)));
             }
-            if (calls.summary(write).result().equals(Optional.of(Fact.ZERO_ROWS))
+            if (calls.summary(write).result().equals(Optional.of(RejectionFact.ZERO_ROWS))
                     && selections(body, write).collect(Collectors.toSet()).equals(Set.of(Selection.KEY_LIST))
                     && !passesOneKey(write)
                     && !analysis.noticesShortCount(write)) {

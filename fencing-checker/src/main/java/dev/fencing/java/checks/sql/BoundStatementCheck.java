@@ -1,53 +1,55 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.earlier.EarlierMakers;
-import dev.fencing.code.checks.earlier.EarlierWrappers;
-import dev.fencing.code.checks.entities.JobFence;
-import dev.fencing.code.checks.entities.SaveCheck;
-import dev.fencing.code.checks.file.BoundTickets;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.program.UntracedEpoch;
-import dev.fencing.code.library.Library;
-import dev.fencing.code.models.builders.BuilderAdvice;
-import dev.fencing.code.models.mybatis.MapperScripts;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.queries.StatementParameters;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.summary.ClaimContext;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.JobStatements;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.fix.Repeats;
-import dev.fencing.rule.message.CallerFixes;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.rule.result.Results;
-import dev.fencing.rule.result.UnprovedWrites;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.checks.entities.JobFence;
+import dev.fencing.java.checks.entities.SaveCheck;
+import dev.fencing.java.checks.epochs.EpochArgumentCheck;
+import dev.fencing.java.checks.epochs.EpochOrigins;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.model.UntracedEpoch;
+import dev.fencing.java.flow.models.builders.BuilderAdvice;
+import dev.fencing.java.flow.models.mybatis.MapperScripts;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.queries.StatementParameters;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.jobs.summaries.StatementContext;
+import dev.fencing.java.libraries.Library;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.earlier.EarlierMakers;
+import dev.fencing.java.reporting.earlier.EarlierWrappers;
+import dev.fencing.java.reporting.file.BoundTickets;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Alternative;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.text.Alternative;
-import dev.fencing.write.Write;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.check.JobStatements;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.fix.RepeatedWrites;
+import dev.fencing.sqlrules.message.CallerFixes;
+import dev.fencing.sqlrules.message.Messages;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.result.ResultFilters;
+import dev.fencing.sqlrules.result.UnprovedWrites;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -64,11 +66,11 @@ import java.util.Set;
  *
  * @param assumesJob whether the string is checked as if a fenced job ran it
  */
-public record SqlCheck(
+public record BoundStatementCheck(
         ProgramIndex module,
         SourceFile file,
         Declarations declarations,
-        SqlChecker checker,
+        SqlRules checker,
         EntityQueries queries,
         FencedTransactionSql transactions,
         SaveCheck saves,
@@ -85,8 +87,9 @@ public record SqlCheck(
             Rule.UnfencedAcknowledgement,
             Rule.RevivedJob);
 
-    SqlCheck inJob() {
-        return new SqlCheck(module, file, declarations, checker, queries, transactions, saves, jobFence, model, true);
+    BoundStatementCheck inJob() {
+        return new BoundStatementCheck(
+                module, file, declarations, checker, queries, transactions, saves, jobFence, model, true);
     }
 
     /**
@@ -100,7 +103,7 @@ public record SqlCheck(
         Set<Span> epochs = new HashSet<>();
         ParsedSql atUse = module.sql().parse(text.atUse());
         Bindings bindings = (name, ordinal) -> {
-            Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(atUse));
+            Optional<SqlUse.Bound> bound = use.bound(name, ordinal, BindParameters.in(atUse));
             if (bound.filter(each -> UntracedEpoch.isAssumed(each.source(), body.file(), each.at(), model))
                     .isPresent()) {
                 return new Provenance.Claim();
@@ -197,13 +200,13 @@ public record SqlCheck(
         if (cannotRun.isPresent()) {
             return cannotRun.get();
         }
-        if (looksFenced || (warnsOnly && atUse.writes().stream().anyMatch(SqlCheck::mayUpdate))) {
+        if (looksFenced || (warnsOnly && atUse.writes().stream().anyMatch(BoundStatementCheck::mayUpdate))) {
             CheckResult warnings = new CheckResult(ofNewRows, List.of());
             if (use.is(SqlUse.Trait.INCOMPLETE)) {
                 return UnprovedWrites.unknownSql(found).and(warnings);
             }
-            if (!unknown.isEmpty() && use.needsBindings() && EpochCheck.reportsUnknown(body)) {
-                return Results.map(
+            if (!unknown.isEmpty() && use.needsBindings() && EpochArgumentCheck.reportsUnknown(body)) {
+                return ResultFilters.map(
                                 UnprovedWrites.unknownEpoch(found, bindingFix(body, use)),
                                 each -> unknown.get(0)
                                         .map(at -> origins.addTo(each, at))
@@ -296,7 +299,7 @@ public record SqlCheck(
     public WriteContext context(MethodState body, SqlUse use) {
         // The provider runs its statements for any caller, and an open statement may store any column.
         boolean unseen = use.is(SqlUse.Trait.RUN_BY_PROVIDER) || use.is(SqlUse.Trait.UNKNOWN_COLUMNS);
-        return ClaimContext.of(
+        return StatementContext.of(
                 body,
                 use,
                 new WriteContext(
@@ -339,7 +342,7 @@ public record SqlCheck(
             return finding;
         }
         boolean repeats = finding.fix().partFor(Fix.Caller.REPEATING_JOB).isPresent();
-        BuilderAdvice advice = new BuilderAdvice(repeats ? Repeats.allowedIn(table.get()) : table.get(), place);
+        BuilderAdvice advice = new BuilderAdvice(repeats ? RepeatedWrites.allowedIn(table.get()) : table.get(), place);
         if (wrongValue.isPresent()) {
             return advice.replacingValue(finding, wrongValue.get().source());
         }

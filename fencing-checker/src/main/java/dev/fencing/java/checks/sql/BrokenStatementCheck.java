@@ -1,33 +1,33 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.fence.FenceProof;
-import dev.fencing.proof.fence.Verdict;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.fix.Repeats;
-import dev.fencing.rule.message.Language;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.result.UnprovedWrites;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.text.Expansion;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.fence.FenceProof;
+import dev.fencing.sql.proof.fence.Verdict;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.fix.RepeatedWrites;
+import dev.fencing.sqlrules.message.Language;
+import dev.fencing.sqlrules.message.Messages;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.result.UnprovedWrites;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -159,7 +159,7 @@ record BrokenStatementCheck(ProgramIndex module, Declarations declarations, SqlU
         // A comparison with <= still holds for the new epoch.
         if (!columns.stream().skip(epoch).allMatch(table.epochColumn()::equals)
                 && table.sequenceColumn().isEmpty()
-                && FenceProof.prove(insert, Repeats.refusedIn(table), ProofRules.CODE, declarations)
+                && FenceProof.prove(insert, RepeatedWrites.refusedIn(table), ProofRules.CODE, declarations)
                         instanceof Verdict.Fenced) {
             return Optional.of(UnprovedWrites.broken(
                     fenced,

@@ -1,15 +1,15 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.classify.SqlShapes;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Notation;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sqlrules.classify.SqlShapes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ public final class ComputedNames {
     private record Use(MethodState body, SqlUse sql) {}
 
     private final Supplier<List<MethodState>> evaluation;
-    private final SqlCheck check;
+    private final BoundStatementCheck check;
     private final TemplateSites templates;
     private final Map<Span, Boolean> answers = new HashMap<>();
 
@@ -36,7 +36,7 @@ public final class ComputedNames {
 
     private @Nullable List<MethodState> bodies;
 
-    public ComputedNames(Supplier<List<MethodState>> evaluation, SqlCheck check, TemplateSites templates) {
+    public ComputedNames(Supplier<List<MethodState>> evaluation, BoundStatementCheck check, TemplateSites templates) {
         this.evaluation = evaluation;
         this.check = check;
         this.templates = templates;

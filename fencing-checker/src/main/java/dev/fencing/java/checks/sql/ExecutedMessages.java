@@ -1,8 +1,8 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.text.Expansion;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
 import java.util.List;
 
 /**

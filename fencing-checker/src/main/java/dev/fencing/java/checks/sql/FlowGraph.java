@@ -1,4 +1,4 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

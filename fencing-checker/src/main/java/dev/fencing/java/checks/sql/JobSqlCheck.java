@@ -1,35 +1,35 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.checks.paths.PathCheck;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.models.orm.EntityNames;
-import dev.fencing.code.paths.OpenType;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.paths.WrittenObjects;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.proof.fence.KeptEpoch;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.JobStatements;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.text.Alternative;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.checks.paths.PathCheck;
+import dev.fencing.java.flow.models.orm.EntityNamePlaceholder;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.paths.OpenType;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.jobs.paths.WrittenObjects;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.FileWrites;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.sql.proof.fence.KeptEpoch;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.check.JobStatements;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,14 +37,14 @@ import java.util.Optional;
  * Checks SQL that may rely on its thread's job for the fence. A statement that would be accepted in a job is no finding
  * here: it becomes a write whose paths {@link PathCheck} judges.
  */
-public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, FileWrites writes) {
+public record JobSqlCheck(OrmAnalysis orm, BoundStatementCheck sql, FileFindings findings, FileWrites writes) {
 
     /** Returns the findings that no caller can remove, and records the other writes. */
     public CheckResult check(
             MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
         JobStatements statements = new JobStatements(orm.declarations());
         CheckResult alone = sql.of(body, use, text, notation, knownTableOnly);
-        if (SqlCheck.replacesDelete(body, use)
+        if (BoundStatementCheck.replacesDelete(body, use)
                 && !alone.isAccepted()
                 && alone.sites().stream().allMatch(site -> isOwnTable(body, Names.table(site.table())))
                 && keepsOwnEpochs(body, text)) {
@@ -113,7 +113,7 @@ public record ThreadSql(OrmAnalysis orm, SqlCheck sql, FileFindings findings, Fi
             Alternative text) {
         Mention at = writes.at(use.at()).orElseThrow();
         // Only the repository that is called tells which entity #{#entityName} stands for.
-        Optional<OpenType> open = Optional.of(new EntityNames(body.module())
+        Optional<OpenType> open = Optional.of(new EntityNamePlaceholder(body.module())
                         .targets(use.text(), body.place()).stream()
                                 .filter(entity -> table(site)
                                         .filter(orm.entities().ofBulkDelete(entity)::contains)

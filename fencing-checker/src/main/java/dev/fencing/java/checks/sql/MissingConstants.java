@@ -1,15 +1,15 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.libraries.Operation.Language;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.TextExpression;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.TextExpression;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

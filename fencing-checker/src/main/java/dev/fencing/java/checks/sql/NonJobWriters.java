@@ -1,29 +1,29 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.models.orm.RecordColumns;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.allowance.AllowanceTerms;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.flow.models.orm.ImplicitWrites;
+import dev.fencing.java.flow.models.orm.RecordColumns;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.allowance.AllowanceTerms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,8 +35,8 @@ public record NonJobWriters(ProgramIndex module) {
 
     /** Returns the tables that are declared for SQL at this position, each with its reason. */
     Map<TableName, String> at(MethodState body, SqlUse use) {
-        Map<TableName, String> tables =
-                new Roles(module).nonJobTables(body.place().in(), body.place().method());
+        Map<TableName, String> tables = new MemberRoles(module)
+                .nonJobTables(body.place().in(), body.place().method());
         return tables.isEmpty()
                         || body.rights(use).isSome()
                         || isInExecution(body, use.at())

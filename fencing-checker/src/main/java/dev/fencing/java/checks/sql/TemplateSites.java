@@ -1,25 +1,25 @@
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
-import dev.fencing.code.dataflow.StringTemplates;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.flow.evaluation.StringTemplates;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
+import dev.fencing.sqlrules.check.SqlRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Decides whether SQL that is built from parameters is checked in its method or at the call sites. */
-public record TemplateSites(ProgramIndex module, SqlChecker checker) {
+public record TemplateSites(ProgramIndex module, SqlRules checker) {
 
     /** Whether SQL in a method is checked at the method's call sites instead. */
     public boolean isLeftToCallers(Known in, Method method, TextExpression text, boolean run) {

@@ -1,5 +1,5 @@
 /** Passes the SQL strings of a member to the SQL engine, with what is known about their place. */
 @NullMarked
-package dev.fencing.code.checks.sql;
+package dev.fencing.java.checks.sql;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,16 +1,16 @@
-package dev.fencing.code.checks.assumed;
+package dev.fencing.java.claims.assumed;
 
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +21,12 @@ import java.util.stream.Stream;
  * The fixes for errors that an assumption would settle. Such code already has the step that the usual fix asks for, in
  * a form that the check cannot follow.
  */
-final class Rewrites {
+public final class AssumptionFixes {
 
-    private Rewrites() {}
+    private AssumptionFixes() {}
 
     /** Returns nothing if the usual fix fits. */
-    static Optional<String> of(Finding finding, Set<Doubt> doubts, List<Member> code, CallGraph graph) {
+    public static Optional<String> of(Finding finding, Set<Doubt> doubts, List<Member> code, CallGraph graph) {
         if (finding.fixKind() == FixKind.MARK_EPOCH) {
             return Optional.empty();
         }

@@ -1,15 +1,15 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Causality;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
-import dev.fencing.table.Declarations;
+import dev.fencing.finding.Causality;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.FixKind;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.Declarations;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +32,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
                                 .filter(each -> !each.hasBody()))));
     }
 
-    Causality of(Finding finding, Member member) {
+    public Causality of(Finding finding, Member member) {
         Causality own = Causality.of(finding);
         Causality all = switch (finding.rule()) {
             case UnfencedClaim, UnfencedAcknowledgement -> ofJobWrite(finding, member, own);
@@ -44,7 +44,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
         return all.equals(Causality.NONE) ? all : all.breaking(Stream.of(Causality.Kind.PROOFS.of(finding.path())));
     }
 
-    static Stream<Causality.Prerequisite> about(Causality.Kind kind, Stream<Member> methods) {
+    public static Stream<Causality.Prerequisite> about(Causality.Kind kind, Stream<Member> methods) {
         return methods.map(each -> kind.of(each.className() + "."
                 + each.method().name() + ":" + each.method().span().start()));
     }

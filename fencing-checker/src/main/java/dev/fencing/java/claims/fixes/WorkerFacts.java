@@ -1,28 +1,30 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.fixes;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.Initiators;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.message.CallerFixes;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.fixes.EpochOperands;
+import dev.fencing.java.reporting.fixes.Initiators;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.reporting.fixes.UnmarkedEpochs;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.message.CallerFixes;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,20 +65,20 @@ public final class WorkerFacts {
                                 .map(FencedTable::epochColumn)));
     }
 
-    CallGraph graph() {
+    public CallGraph graph() {
         return graph;
     }
 
-    TransactionModel transactions() {
+    public TransactionModel transactions() {
         return transactions;
     }
 
-    List<EpochOperands.Operand> comparedIn(Member member) {
+    public List<EpochOperands.Operand> comparedIn(Member member) {
         return compared.computeIfAbsent(member, operands::in);
     }
 
     /** Returns the value at a finding, or else those that its statement compares. */
-    List<EpochOperands.Operand> valuesAt(Finding finding, Member member) {
+    public List<EpochOperands.Operand> valuesAt(Finding finding, Member member) {
         return operands.expressionAt(member, new Span(finding.start(), finding.end()))
                 .filter(each -> finding.table().isEmpty())
                 .<List<EpochOperands.Operand>>map(each -> List.of(new EpochOperands.InBody(each)))
@@ -84,14 +86,14 @@ public final class WorkerFacts {
     }
 
     /** Returns a method that compares an epoch in each transaction of a member. */
-    Optional<Member> comparing(Member member) {
+    public Optional<Member> comparing(Member member) {
         return around(member).stream()
                 .filter(each -> !comparedIn(each).isEmpty())
                 .findFirst();
     }
 
     /** Returns the clause that says where these values lack {@code @FencingEpoch}. */
-    Optional<Fix> marks(List<EpochOperands.Operand> values) {
+    public Optional<Fix> marks(List<EpochOperands.Operand> values) {
         return Optional.of(UnmarkedEpochs.behind(graph, values))
                 .filter(places -> !places.isEmpty())
                 .map(places -> Fix.of("put @FencingEpoch on " + String.join(", and on ", places) + ".")
@@ -99,14 +101,14 @@ public final class WorkerFacts {
     }
 
     /** Returns the fix if the transaction of a member compares an epoch that is not marked. */
-    Optional<Fix> missingMarks(Member member) {
+    public Optional<Fix> missingMarks(Member member) {
         return marks(inTransactionOf(member).stream()
                         .flatMap(each -> comparedIn(each).stream())
                         .toList())
                 .map(marks -> marks.withUsual("To make the comparison a claim check, " + marks.text()));
     }
 
-    boolean begins(Member member) {
+    public boolean begins(Member member) {
         return member.hasSourceBody() && transactions.mayBegin(member);
     }
 
@@ -115,7 +117,7 @@ public final class WorkerFacts {
                 && transactions.callees(member).anyMatch(transactions::claims);
     }
 
-    boolean beginsAround(Member member, Span at) {
+    public boolean beginsAround(Member member, Span at) {
         return begins(member)
                 && graph.body(member).syntax().calls().stream()
                         .anyMatch(call -> call.span().equals(at) && transactions.mayBeginAround(member, call));
@@ -124,7 +126,7 @@ public final class WorkerFacts {
     /**
      * Returns the claim methods that the nearest callers of a member reach, because a program may have several queues.
      */
-    List<Member> claimsBefore(Member member) {
+    public List<Member> claimsBefore(Member member) {
         List<Member> all = EpochTypes.of(graph.module()).claimMethods();
         Set<Member> claiming = transactions.links().above(all.stream());
         Set<Member> reached = Worklist.closure(
@@ -135,12 +137,12 @@ public final class WorkerFacts {
                 .toList();
     }
 
-    boolean mayBeInTransaction(Member member) {
+    public boolean mayBeInTransaction(Member member) {
         return !beginnings(member).isEmpty();
     }
 
     /** Whether a member has no transaction, or one that a call from the same class bypasses. */
-    boolean lacksTransaction(Member member) {
+    public boolean lacksTransaction(Member member) {
         return !mayBeInTransaction(member)
                 || beginnings(member).stream()
                         .flatMap(this::selfCalls)
@@ -148,7 +150,7 @@ public final class WorkerFacts {
     }
 
     /** Whether each way to a member passes a method that begins a transaction, and that passes a test. */
-    boolean isOnlyInTransactions(Member member, Predicate<Member> test) {
+    public boolean isOnlyInTransactions(Member member, Predicate<Member> test) {
         return nearest(
                         member,
                         each -> begins(each) || transactions.links().to(each).isEmpty())
@@ -157,14 +159,14 @@ public final class WorkerFacts {
     }
 
     /** Returns the methods that run in every transaction of a member. Without one, it returns the member's callees. */
-    Set<Member> around(Member member) {
+    public Set<Member> around(Member member) {
         Set<Member> common = new LinkedHashSet<>(inTransactionOf(member));
         beginnings(member).forEach(each -> common.retainAll(inTransactionOf(each)));
         return common;
     }
 
     /** Whether only requests and non-job writers run a member. */
-    boolean isOfOperator(Member member) {
+    public boolean isOfOperator(Member member) {
         return ofOperator.computeIfAbsent(member, this::hasOnlyOperators);
     }
 
@@ -184,7 +186,7 @@ public final class WorkerFacts {
     }
 
     /** A claim that returns only a count gives its caller no epoch yet, but what follows it is still the worker's. */
-    boolean isOfWorker(Member member) {
+    public boolean isOfWorker(Member member) {
         return ofWorker.computeIfAbsent(member, this::followsClaim);
     }
 
@@ -206,12 +208,12 @@ public final class WorkerFacts {
     /**
      * Returns what a worker must do when its statement finds no row. The check judges that only once the SQL is right.
      */
-    String afterRejection(Finding statement, Member member) {
+    public String afterRejection(Finding statement, Member member) {
         return (dropsCount(statement, member) ? "Let the worker test its count. " : "")
                 + "If it finds no row, stop this job, and commit nothing for it.";
     }
 
-    boolean dropsCount(Finding statement, Member member) {
+    public boolean dropsCount(Finding statement, Member member) {
         BodySyntax syntax = graph.body(member).syntax();
         Span at = new Span(statement.start(), statement.start());
         // SQL in a constant or a variable is in none of the calls that may run it.
@@ -236,7 +238,7 @@ public final class WorkerFacts {
     }
 
     /** Whether a timer runs a member, and none of its callers claims a job or has a claim. */
-    boolean isOfReaper(Member member) {
+    public boolean isOfReaper(Member member) {
         JobCode jobs = JobCode.of(graph.module());
         Set<Member> callers = transactions.links().above(Stream.of(member));
         return graph.module().hasClaims()
@@ -248,13 +250,13 @@ public final class WorkerFacts {
     }
 
     /** Whether a member has a parameter that carries an epoch, or claims a job itself. */
-    boolean hasEpoch(Member member) {
+    public boolean hasEpoch(Member member) {
         return JobCode.of(graph.module()).hasClaim(member)
                 || transactions.callees(member).anyMatch(transactions::claims);
     }
 
     /** Whether leaving the method at some code would also leave other jobs undone. */
-    boolean isInLoopOverJobs(Member member, Span at) {
+    public boolean isInLoopOverJobs(Member member, Span at) {
         TypedBody body = graph.body(member);
         return body.syntax()
                 .nodes(Statement.Loop.class)
@@ -273,7 +275,7 @@ public final class WorkerFacts {
     }
 
     /** Returns the words that begin the fix for code without a claim, up to its annotation. */
-    String annotate(Member member) {
+    public String annotate(Member member) {
         boolean isInherited = transactions.links().above(Stream.of(member)).stream()
                 .anyMatch(each -> !each.equals(member) && JobCode.isNonJobWriter(each));
         return (isInherited ? "A caller's annotation does not cover a claim table. " : "")
@@ -282,7 +284,7 @@ public final class WorkerFacts {
     }
 
     /** Returns the fix of a statement that fits its callers, if they are known to have no claim. */
-    Optional<String> withoutClaim(Finding statement, Member member) {
+    public Optional<String> withoutClaim(Finding statement, Member member) {
         return CallerFixes.of(statement)
                 .filter(any -> !isOfWorker(member))
                 .flatMap(fixes -> isOfOperator(member) || statement.fixKind() == FixKind.DECLARE_WRITER

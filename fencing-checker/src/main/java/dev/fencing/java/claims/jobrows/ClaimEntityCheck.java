@@ -1,48 +1,49 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.code.assumptions.Assumptions;
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.goals.HeldRows;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.models.mybatis.InheritedWrites;
-import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.models.orm.RestExports;
-import dev.fencing.code.paths.UnexplainedCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.Allowance;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.ClaimCallers;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.claims.fixes.WorkerFacts;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.RowStatement;
+import dev.fencing.java.claims.transactions.goals.HeldRowProofs;
+import dev.fencing.java.flow.models.mybatis.InheritedWrites;
+import dev.fencing.java.flow.models.orm.ImplicitWrites;
+import dev.fencing.java.flow.models.orm.RestExports;
+import dev.fencing.java.flow.state.AllowanceAnnotation;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.paths.UnexplainedCalls;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.assumptions.Assumptions;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.types.MethodsLeadingToClaims;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.FileWrites;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.context.ProtocolCollector;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -62,8 +63,8 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>While a transaction holds the row's lock, no other claim can change what the code has tested. Those tests then act
- * as the condition of an update. So a change is accepted only if {@link HeldRows} finds such statements without a gap,
- * and {@link RowStatementCheck} accepts each of them. A change for which it has no answer is reported.
+ * as the condition of an update. So a change is accepted only if {@link HeldRowProofs} finds such statements without a
+ * gap, and {@link RowStatementCheck} accepts each of them. A change for which it has no answer is reported.
  */
 public final class ClaimEntityCheck {
 
@@ -72,7 +73,7 @@ public final class ClaimEntityCheck {
     private final Declarations declarations;
     private final OrmAnalysis orm;
     private final CallGraph graph;
-    private final Protocols protocols;
+    private final ProtocolCollector protocols;
     private final JobChanges changes;
     private final WorkerFacts facts;
     private final List<Claimed> claimed;
@@ -85,8 +86,8 @@ public final class ClaimEntityCheck {
             ProgramIndex module,
             Declarations declarations,
             Set<String> statements,
-            Protocols protocols,
-            HeldRows rows,
+            ProtocolCollector protocols,
+            HeldRowProofs rows,
             WorkerFacts facts) {
         this.facts = facts;
         this.protocols = protocols;
@@ -188,7 +189,8 @@ public final class ClaimEntityCheck {
     /** Whether a claim method, or a helper of it, claims a locked entity. */
     private boolean claimsEntity(Member member) {
         ProgramIndex module = graph.module();
-        if (claimed.isEmpty() || !ClaimCallers.of(module).has(member.method().name())) {
+        if (claimed.isEmpty()
+                || !MethodsLeadingToClaims.of(module).has(member.method().name())) {
             return false;
         }
         Callee callee = module.methods().callee(member);
@@ -221,21 +223,23 @@ public final class ClaimEntityCheck {
 
     private boolean isProved(
             JobEntityWrite write,
-            Optional<HeldRows.Outcome<RowStatement>> outcome,
+            Optional<HeldRowProofs.Outcome<RowStatement>> outcome,
             RowStatementCheck rules,
             FileFindings findings) {
         Member member = write.member();
         JobEntityFixes fixes = new JobEntityFixes(write, facts, declarations);
         if (outcome.isEmpty() || outcome.get().gap().isPresent()) {
             // The finding may be allowed, and no other statement can rely on SQL that is not known.
-            if (outcome.flatMap(HeldRows.Outcome::gap).filter(Gap::lowersEpoch).isEmpty()
+            if (outcome.flatMap(HeldRowProofs.Outcome::gap)
+                            .filter(Gap::lowersEpoch)
+                            .isEmpty()
                     || !JobCode.isNonJobWriter(member)) {
                 protocols.addUnread(
                         Optional.of(write.table().name().toString()),
                         member.in().file().path());
             }
             report(
-                    outcome.flatMap(HeldRows.Outcome::gap).map(fixes::of).orElseGet(fixes::ofUnchecked),
+                    outcome.flatMap(HeldRowProofs.Outcome::gap).map(fixes::of).orElseGet(fixes::ofUnchecked),
                     write,
                     findings);
             return false;
@@ -264,7 +268,7 @@ public final class ClaimEntityCheck {
         // The result of a save is managed too, and its changes are not followed.
         boolean mayChangeResult = graph.body(at.member()).syntax().isUsed(at.at())
                 && orm.changesIn(at.member()).stream()
-                        .anyMatch(each -> each.origin().source() == Change.Source.SAVED);
+                        .anyMatch(each -> each.origin().source() == ObjectChange.Source.SAVED);
         return !mayChangeResult
                 && claimed.stream()
                         .anyMatch(each -> each.table().equals(table)
@@ -352,7 +356,7 @@ public final class ClaimEntityCheck {
                 WriteSite.Status.VIOLATING,
                 finding.rule().id());
         findings.add(findings.add(findings.allowances(member), finding)
-                .map(Allowance::reason)
+                .map(AllowanceAnnotation::reason)
                 .map(site::allowed)
                 .orElse(site));
     }

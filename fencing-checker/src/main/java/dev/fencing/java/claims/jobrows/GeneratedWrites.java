@@ -1,23 +1,23 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.NewRows;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Cascade;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.resolve.Generics;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.models.orm.ImplicitWrites;
+import dev.fencing.java.jobs.entities.InsertingSaves;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Cascade;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Generics;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>An insert cannot change an existing row. A method that inserts or updates counts as an insert only if its library
- * always inserts, or {@link NewRows} shows that the object is new.
+ * always inserts, or {@link InsertingSaves} shows that the object is new.
  *
  * @param orm an analysis to which the claim tables are declared as fenced ones
  */
@@ -83,7 +83,7 @@ record GeneratedWrites(OrmAnalysis orm) {
                         .ofRows(orm.savedType(body, save.get()))
                         .filter(entity -> orm.entities().fenced(entity.tables()).contains(table))
                         .or(() -> entities(table).findFirst())
-                        .filter(entity -> NewRows.areSavedBy(orm, at.member(), save.get(), entity))
+                        .filter(entity -> InsertingSaves.areSavedBy(orm, at.member(), save.get(), entity))
                         .isPresent();
     }
 

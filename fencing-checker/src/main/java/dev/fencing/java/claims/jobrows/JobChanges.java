@@ -1,18 +1,18 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.goals.HeldRows;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityChanges;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.RowStatement;
+import dev.fencing.java.claims.transactions.goals.HeldRowProofs;
+import dev.fencing.java.jobs.entities.EntityChanges;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,10 +29,10 @@ import java.util.stream.Stream;
 public final class JobChanges {
     private final OrmAnalysis orm;
     private final List<Entities.Entity> jobs;
-    private final HeldRows rows;
-    private final Map<Member, Map<Span, HeldRows.Change>> changes = new HashMap<>();
+    private final HeldRowProofs rows;
+    private final Map<Member, Map<Span, HeldRowProofs.Change>> changes = new HashMap<>();
 
-    JobChanges(OrmAnalysis orm, List<Entities.Entity> jobs, HeldRows rows) {
+    JobChanges(OrmAnalysis orm, List<Entities.Entity> jobs, HeldRowProofs rows) {
         this.orm = orm;
         this.jobs = jobs;
         this.rows = rows;
@@ -42,9 +42,9 @@ public final class JobChanges {
      * Returns what dirty checking writes for a method, by the expression. An entity that the code has just saved is
      * checked where it is saved.
      */
-    Map<Span, List<Change>> dirtyIn(Member member, Entities.Entity entity) {
+    Map<Span, List<ObjectChange>> dirtyIn(Member member, Entities.Entity entity) {
         return of(member, entity)
-                .filter(site -> site.origin().source() != Change.Source.SAVED)
+                .filter(site -> site.origin().source() != ObjectChange.Source.SAVED)
                 .collect(Collectors.groupingBy(
                         site -> site.at().span(),
                         LinkedHashMap::new,
@@ -61,37 +61,37 @@ public final class JobChanges {
     }
 
     /** Returns nothing for a change of unknown attributes, or of a job that is reached through an association. */
-    Optional<HeldRows.Outcome<RowStatement>> at(Member member, Span site) {
+    Optional<HeldRowProofs.Outcome<RowStatement>> at(Member member, Span site) {
         return in(member).containsKey(site)
                 ? Optional.ofNullable(rows.ofEntities(member, this::in).get(site))
                 : Optional.empty();
     }
 
-    Stream<HeldRows.Outcome<RowStatement>> allIn(Member member) {
+    Stream<HeldRowProofs.Outcome<RowStatement>> allIn(Member member) {
         return in(member).keySet().stream().flatMap(site -> at(member, site).stream());
     }
 
-    private Map<Span, HeldRows.Change> in(Member member) {
+    private Map<Span, HeldRowProofs.Change> in(Member member) {
         return jobs.isEmpty() || !member.hasSourceBody() ? Map.of() : changes.computeIfAbsent(member, this::find);
     }
 
-    private Map<Span, HeldRows.Change> find(Member member) {
-        Map<Span, HeldRows.Change> found = new LinkedHashMap<>();
+    private Map<Span, HeldRowProofs.Change> find(Member member) {
+        Map<Span, HeldRowProofs.Change> found = new LinkedHashMap<>();
         TypedBody body = orm.graph().body(member);
         for (Entities.Entity job : jobs) {
             for (Expression.Call call : body.syntax().calls()) {
                 if (savesOrDeletes(body, call, job)) {
-                    found.putIfAbsent(call.span(), new HeldRows.Change(Set.of(), Set.of(), Set.of()));
+                    found.putIfAbsent(call.span(), new HeldRowProofs.Change(Set.of(), Set.of(), Set.of()));
                 }
             }
             dirtyIn(member, job).forEach((site, own) -> {
-                List<Change> callbacks = orm.changedByCallbacks(job).toList();
+                List<ObjectChange> callbacks = orm.changedByCallbacks(job).toList();
                 if (Stream.concat(own.stream(), callbacks.stream())
-                        .allMatch(each -> each.depth() != Change.Depth.REACHABLE
+                        .allMatch(each -> each.depth() != ObjectChange.Depth.REACHABLE
                                 && each.attribute().isPresent())) {
                     found.put(
                             site,
-                            new HeldRows.Change(
+                            new HeldRowProofs.Change(
                                     names(own, this::isImmutable),
                                     names(own, each -> !isImmutable(each)),
                                     names(callbacks, any -> true)));
@@ -127,7 +127,7 @@ public final class JobChanges {
                         || attribute.annotation("Enumerated").isPresent());
     }
 
-    private static Set<String> names(List<Change> changes, Predicate<Attribute> wanted) {
+    private static Set<String> names(List<ObjectChange> changes, Predicate<Attribute> wanted) {
         return changes.stream()
                 .flatMap(each -> each.attribute().stream())
                 .filter(wanted)

@@ -1,26 +1,29 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.program.Interruptions;
-import dev.fencing.code.counters.SharedCounters;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Causality;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.message.CallerFixes;
-import dev.fencing.rule.message.ClaimMessages;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.Wording;
+import dev.fencing.finding.Causality;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.fixes.CausalLinks;
+import dev.fencing.java.claims.fixes.WorkerFacts;
+import dev.fencing.java.claims.methods.OldRows;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.model.Interruptions;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.counters.SharedCounters;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.fixes.PathMessages;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sqlrules.message.CallerFixes;
+import dev.fencing.sqlrules.message.ClaimMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -261,7 +264,7 @@ final class JobEntityFixes {
     }
 
     private Optional<String> annotation() {
-        boolean isPresent = new Roles(write.graph().module())
+        boolean isPresent = new MemberRoles(write.graph().module())
                 .nonJobTables(member).keySet().stream().anyMatch(table.name()::matches);
         List<String> steps = new ArrayList<>();
         if (!isPresent) {

@@ -1,20 +1,20 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.FreshValues;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.FreshValues;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +86,8 @@ final class KeyOrigins {
         } else if (value instanceof Expression.New made) {
             List<String> components = graph.module()
                     .type(body.type(made).name())
-                    .map(in -> Methods.components(in.type(), made.arguments().size()))
+                    .map(in ->
+                            MethodLookup.components(in.type(), made.arguments().size()))
                     .orElse(List.of());
             int index = path.isEmpty() ? -1 : components.indexOf(path.get(0));
             if (index >= 0) {

@@ -1,20 +1,20 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.models.orm.LockedQueries;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.ClaimContext;
-import dev.fencing.code.summary.PassedConstants;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.WriteContext;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.models.orm.LockedQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.PassedConstants;
+import dev.fencing.java.jobs.summaries.StatementContext;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
 import dev.fencing.sql.SqlText;
 import java.util.List;
 import java.util.stream.Stream;
@@ -56,7 +56,7 @@ public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {
                             .flatMap(call -> body.executedBy(call).stream().map(MethodState.Execution::use))
                             .forEach(use -> texts(use)
                                     .forEach(text ->
-                                            check(member, use.at(), text, ClaimContext.of(body, use), findings))));
+                                            check(member, use.at(), text, StatementContext.of(body, use), findings))));
         }
     }
 

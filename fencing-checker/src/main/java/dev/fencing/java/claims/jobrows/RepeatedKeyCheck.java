@@ -1,48 +1,49 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.checks.file.FileWrites;
-import dev.fencing.code.counters.SharedCounters;
-import dev.fencing.code.entity.NewRows;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.ClaimContext;
-import dev.fencing.code.summary.ClaimValues;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.check.KeyedRow;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.context.DeletedKeys;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.rule.message.SchemaMessages;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.counters.SharedCounters;
+import dev.fencing.java.jobs.entities.InsertingSaves;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.summaries.BoundValueTracer;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.jobs.summaries.StatementContext;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.file.FileWrites;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sqlrules.check.KeyedRow;
+import dev.fencing.sqlrules.check.StatementRole;
+import dev.fencing.sqlrules.context.DeletedKeys;
+import dev.fencing.sqlrules.context.ProtocolCollector;
+import dev.fencing.sqlrules.message.SchemaMessages;
+import dev.fencing.sqlrules.parse.BindParameters;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,14 +71,14 @@ public final class RepeatedKeyCheck {
     private final DeclaredSql declared;
     private final ClaimSteps steps;
     private final MethodSummaries summaries;
-    private final Protocols protocols;
+    private final ProtocolCollector protocols;
 
     public RepeatedKeyCheck(
             OrmAnalysis orm,
             DeclaredSql declared,
             EntityQueries queries,
             MethodSummaries summaries,
-            Protocols protocols) {
+            ProtocolCollector protocols) {
         this.orm = orm;
         this.graph = orm.graph();
         this.module = graph.module();
@@ -101,7 +102,7 @@ public final class RepeatedKeyCheck {
                             if (use.generated().isPresent()) {
                                 places.at(use.at()).ifPresent(call -> checkGenerated(call, findings));
                             } else {
-                                checkStatement(member, use, ClaimContext.of(body, use), findings);
+                                checkStatement(member, use, StatementContext.of(body, use), findings);
                             }
                         }));
             }
@@ -150,7 +151,7 @@ public final class RepeatedKeyCheck {
         StatementRole.Bind bind = part.parameter().get();
         declared.texts(use)
                 .limit(1)
-                .flatMap(text -> use.bound(bind.name(), bind.ordinal(), Placeholders.in(text)).stream())
+                .flatMap(text -> use.bound(bind.name(), bind.ordinal(), BindParameters.in(text)).stream())
                 .flatMap(bound -> valuesAt(member, bound.at(), bind))
                 .forEach(value -> {
                     String property = Names.property(Names.simple(bind.name()).replace("()", ""));
@@ -175,7 +176,7 @@ public final class RepeatedKeyCheck {
                         .filter(Member::hasBody)
                         .flatMap(each -> summaries
                                 .body(module.methods().callee(each))
-                                .flatMap(body -> new ClaimValues(body).traced())
+                                .flatMap(body -> new BoundValueTracer(body).traced())
                                 .flatMap(values -> values.argumentAt(at))
                                 .stream()
                                 .flatMap(value -> within(each, value, bind)));
@@ -240,7 +241,7 @@ public final class RepeatedKeyCheck {
                             graph.isApplication(body.type(each).name()) ? List.of(attribute) : List.of()));
         } else {
             module.field(entity.className(), attribute)
-                    .ifPresent(field -> NewRows.valuesOf(orm, body.member(), call, entity, field)
+                    .ifPresent(field -> InsertingSaves.valuesOf(orm, body.member(), call, entity, field)
                             .forEach(each -> origins.follow(each, List.of())));
         }
         return origins.names();

@@ -1,33 +1,33 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.goals.JavaChecks;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.models.orm.LockedQueries;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.summary.PassedConstants;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.result.Results;
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.claims.transactions.RowStatement;
+import dev.fencing.java.claims.transactions.goals.ClaimChecksInJava;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.models.orm.LockedQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.summaries.PassedConstants;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.RowLock;
+import dev.fencing.sql.tables.RowLock;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ import java.util.Optional;
  * <p>The lock keeps the row unchanged from the test to the commit, so other transactions cannot tell the code from the
  * statement. Each path gives one statement, and an error in any of them rejects the change.
  */
-public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueries queries) {
+public record RowStatementCheck(ProgramIndex module, SqlRules sql, EntityQueries queries) {
     /** Checks the statements of one change of an entity, and returns the first error. */
     Optional<Finding> checkChange(
             Member member, Span at, List<RowStatement> statements, JobEntityFixes fixes, FileFindings findings) {
@@ -92,7 +92,7 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
     }
 
     /** Reports the claim checks in Java that pass for a job which has been given up. */
-    public void checkComparisons(Member member, JavaChecks checks, FileFindings findings) {
+    public void checkComparisons(Member member, ClaimChecksInJava checks, FileFindings findings) {
         checks.in(member)
                 .forEach((statement, at) -> check(member, at, statement).findings().stream()
                         .filter(each -> each.evidence().order().isPresent())
@@ -106,13 +106,13 @@ public record RowStatementCheck(ProgramIndex module, SqlChecker sql, EntityQueri
         WriteContext context = new WriteContext(
                 false,
                 false,
-                JobCode.of(module).hasClaim(member) ? Map.of() : new Roles(module).nonJobTables(member),
+                JobCode.of(module).hasClaim(member) ? Map.of() : new MemberRoles(module).nonJobTables(member),
                 List.of(),
                 new OfHeldRow(statement.lock()));
         JavaPlace place = placeOf(statement.role() != RowStatement.Role.OTHER, true, context);
         CheckResult result =
                 statement.namesEntity() ? queries.check(path, text, place) : sql.java(path, text, place, Notation.SQL);
-        return Results.map(result, RowStatementCheck::inJava);
+        return ResultFilters.map(result, RowStatementCheck::inJava);
     }
 
     /** Returns the place of a statement that stands for Java code, and so has neither a permission nor bindings. */

@@ -1,31 +1,32 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.earlier.EarlierClaimReports;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.Branches;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.ClaimContext;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.summary.PassedConstants;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.EarlierReports;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.EarlierReports;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.jobs.summaries.PassedConstants;
+import dev.fencing.java.jobs.summaries.StatementContext;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.earlier.EarlierClaimReports;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.scope.BranchPositions;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +120,7 @@ public final class WorkerCallCheck {
                     .toList();
             for (ClaimTable table : declarations.claims()) {
                 List<Member> writers = annotated.stream()
-                        .filter(each -> new Roles(graph.module())
+                        .filter(each -> new MemberRoles(graph.module())
                                 .nonJobTables(each).keySet().stream().anyMatch(table.name()::matches))
                         // The annotation of a class is also on methods that only read, or that need no such freedom.
                         .filter(each -> !JobCode.of(graph.module()).hasClaim(each) && has(each, CHANGES_HELD_ROWS))
@@ -185,8 +186,8 @@ public final class WorkerCallCheck {
                 .map(work -> work.call().span())
                 .filter(work -> work.end() < call.end())
                 // A dispatcher of commands runs a job in one branch, and cancels one in another.
-                .anyMatch(work ->
-                        !Branches.areAlternatives(graph.body(link.caller()).syntax(), work, call));
+                .anyMatch(work -> !BranchPositions.areAlternatives(
+                        graph.body(link.caller()).syntax(), work, call));
     }
 
     private boolean has(Member member, ClaimSteps.Search<Boolean> search) {
@@ -209,7 +210,7 @@ public final class WorkerCallCheck {
                                 .anyMatch(found -> found)),
                 summaries.body(callee).stream()
                         .flatMap(body -> body.uses().stream()
-                                .filter(use -> steps.in(use, ClaimContext.of(body, use), search)
+                                .filter(use -> steps.in(use, StatementContext.of(body, use), search)
                                         .anyMatch(found -> found))));
     }
 }

@@ -1,25 +1,25 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.jobrows;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.entity.AlwaysDirty;
-import dev.fencing.code.entity.DetachedCopies;
-import dev.fencing.code.entity.NewRows;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.RowLocks;
-import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.execution.OpenTransactions;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.jobs.entities.AlwaysDirty;
+import dev.fencing.java.jobs.entities.DetachedCopies;
+import dev.fencing.java.jobs.entities.InsertingSaves;
+import dev.fencing.java.jobs.entities.LockingLoads;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.entities.SavingCalls;
+import dev.fencing.java.jobs.execution.OpenTransactions;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -125,7 +125,7 @@ final class WriteBackCheck {
     private boolean persists(TypedBody body, Expression.Call call, Entity parent) {
         return orm.isRepository(body.owner(call))
                 && orm.entities().isInsertedWhenNew(parent)
-                && NewRows.areSavedBy(orm, body.member(), call, parent);
+                && InsertingSaves.areSavedBy(orm, body.member(), call, parent);
     }
 
     private boolean loadsUnlocked(TypedBody body, Expression.Call call) {
@@ -150,7 +150,7 @@ final class WriteBackCheck {
 
     /** The lock may be set anywhere in the query's chain of calls, or on a variable that holds the query. */
     private boolean takesLock(TypedBody body, Expression.Call call) {
-        RowLocks locks = new RowLocks(orm.graph().module());
+        LockingLoads locks = new LockingLoads(orm.graph().module());
         return body.syntax()
                 .withUses(body.syntax().lastOfChain(call))
                 .map(use -> body.syntax()

@@ -1,17 +1,18 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.checks.claims.ClaimValue.Candidate;
-import dev.fencing.code.checks.claims.ClaimValue.Plain;
-import dev.fencing.code.checks.claims.ClaimValue.Range;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.claims.methods.ValueOnPath.Candidate;
+import dev.fencing.java.claims.methods.ValueOnPath.Plain;
+import dev.fencing.java.claims.methods.ValueOnPath.Range;
+import dev.fencing.java.claims.steps.KeyNames;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.EmptyRows;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -72,7 +73,7 @@ record ClaimCallbacks(WonClaims method) {
         } else if (Callbacks.asserts(name)) {
             return expressions.choose(arguments.get(0), path, List::of, any -> List.of());
         } else if (name.equals("equals")) {
-            return expressions.compare(arguments, path, ClaimValue::equalTo);
+            return expressions.compare(arguments, path, ValueOnPath::equalTo);
         } else if (Containers.returnsArgument(name)
                 || (arguments.size() == 1 && Callbacks.flow(name) == Callbacks.Flow.KEEP)) {
             return expressions.fold(
@@ -84,15 +85,15 @@ record ClaimCallbacks(WonClaims method) {
     private List<ClaimPath> ofObject(Expression.Call call, Expression receiver, ClaimPath path) {
         ClaimExpressions expressions = new ClaimExpressions(method);
         List<Expression> arguments = call.arguments();
-        ClaimValue value = path.value();
+        ValueOnPath value = path.value();
         String name = call.name();
         if (name.equals("isEmpty") || name.equals("isPresent")) {
-            ClaimValue ifEmpty = ClaimValue.of(name.equals("isEmpty"));
+            ValueOnPath ifEmpty = ValueOnPath.of(name.equals("isEmpty"));
             return expressions.ifEmpty(receiver, path, ifEmpty, ifEmpty.negated());
         } else if (name.equals("size")) {
             return expressions.ifEmpty(receiver, path, Range.ZERO, method.sizeOf(receiver));
         } else if (name.equals("equals")) {
-            return expressions.fold(arguments, path, ClaimValue::equalTo);
+            return expressions.fold(arguments, path, ValueOnPath::equalTo);
         } else if (Containers.stores(name) || (Containers.mutates(name) && name.startsWith("set"))) {
             return ClaimPath.map(
                     arguments.size() == 1
@@ -150,20 +151,20 @@ record ClaimCallbacks(WonClaims method) {
     private List<ClaimPath> visit(Expression.Call call, Expression receiver, ClaimPath path) {
         Expression callback = call.arguments().get(0);
         boolean claims = method.claimIn(callback.span()).isPresent();
-        ClaimValue all = path.value();
+        ValueOnPath all = path.value();
         boolean isStream = method.body()
                 .syntax()
                 .pipeline(call)
                 .anyMatch(stage -> stage.name().equals("stream"));
         List<ClaimPath> visited = run(callback, (claims ? path.unclaimed() : path).giving(all.element()));
         return ClaimPath.then(visited, each -> {
-            ClaimValue kept = claims && each.hasWon() ? Plain.WON : all;
+            ValueOnPath kept = claims && each.hasWon() ? Plain.WON : all;
             if (call.name().equals("removeIf")) {
                 return List.of(each.set(Trees.nameOf(receiver), each.value().mayBe(false) ? kept : Plain.EMPTY));
             } else if (call.name().endsWith("Match")) {
                 // One element decides allMatch only by failing, and the other two only by matching.
-                boolean decides = each.value().is(ClaimValue.of(!call.name().equals("allMatch")));
-                return List.of(each.giving(decides ? ClaimValue.of(call.name().equals("anyMatch")) : Plain.UNKNOWN));
+                boolean decides = each.value().is(ValueOnPath.of(!call.name().equals("allMatch")));
+                return List.of(each.giving(decides ? ValueOnPath.of(call.name().equals("anyMatch")) : Plain.UNKNOWN));
             }
             return switch (Callbacks.flow(call.name())) {
                 case FILTER ->
@@ -183,11 +184,11 @@ record ClaimCallbacks(WonClaims method) {
         });
     }
 
-    private ClaimPath store(Expression container, ClaimValue element, ClaimPath path) {
+    private ClaimPath store(Expression container, ValueOnPath element, ClaimPath path) {
         String name = Trees.nameOf(container);
-        ClaimValue old = path.get(name);
+        ValueOnPath old = path.get(name);
         boolean onlyWon = element.is(Plain.WON) && (old.is(Plain.EMPTY) || old.is(Plain.WON));
-        ClaimValue added =
+        ValueOnPath added =
                 element.is(Candidate.ONE) && KeyNames.isCollection(method.typeOf(container)) ? Candidate.LAST : element;
         return element.is(Plain.EMPTY)
                 ? path
@@ -210,6 +211,6 @@ record ClaimCallbacks(WonClaims method) {
                         Lambdas.isClosure(each) && method.claimIn(each.span()).isPresent())
                 .findFirst()
                 .map(callback -> run(callback, path.giving(Plain.UNKNOWN)))
-                .orElse(new ClaimExpressions(method).fold(call.arguments(), start, ClaimValue::with));
+                .orElse(new ClaimExpressions(method).fold(call.arguments(), start, ValueOnPath::with));
     }
 }

@@ -1,13 +1,13 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.checks.claims.ClaimValue.Plain;
-import dev.fencing.code.checks.claims.ClaimValue.Range;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Constants;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.claims.methods.ValueOnPath.Plain;
+import dev.fencing.java.claims.methods.ValueOnPath.Range;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.types.Constants;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 record ClaimExpressions(WonClaims method) {
 
     List<ClaimPath> evaluate(Expression code, ClaimPath path) {
-        Optional<ClaimValue> constant =
-                Constants.of(method.body().types(), code).map(ClaimValue::of);
+        Optional<ValueOnPath> constant =
+                Constants.of(method.body().types(), code).map(ValueOnPath::of);
         if (constant.isPresent()) {
             return List.of(path.giving(constant.get()));
         } else if (code instanceof Expression.Name || code instanceof Expression.Select) {
@@ -31,7 +31,7 @@ record ClaimExpressions(WonClaims method) {
                     method.evaluate(element.array(), path),
                     each -> each.giving(each.value().element()));
         } else if (code instanceof Expression.Concatenation sum) {
-            return fold(sum.parts(), path.giving(Range.ZERO), ClaimValue::plus);
+            return fold(sum.parts(), path.giving(Range.ZERO), ValueOnPath::plus);
         } else if (code instanceof Expression.Operation operation) {
             return operation(operation, path);
         } else if (code instanceof Expression.Conditional choice) {
@@ -59,11 +59,11 @@ record ClaimExpressions(WonClaims method) {
     }
 
     private List<ClaimPath> combine(List<Expression> parts, ClaimPath path) {
-        return fold(parts, path.giving(Plain.UNKNOWN), ClaimValue::with);
+        return fold(parts, path.giving(Plain.UNKNOWN), ValueOnPath::with);
     }
 
     /** Evaluates expressions in order, and combines each value with that of the path so far. */
-    List<ClaimPath> fold(List<Expression> parts, ClaimPath start, BinaryOperator<ClaimValue> operator) {
+    List<ClaimPath> fold(List<Expression> parts, ClaimPath start, BinaryOperator<ValueOnPath> operator) {
         List<ClaimPath> paths = List.of(start);
         for (Expression part : parts) {
             paths = ClaimPath.then(
@@ -88,7 +88,7 @@ record ClaimExpressions(WonClaims method) {
     }
 
     /** Splits a path, whose value is that of a container, by whether the container is empty. */
-    List<ClaimPath> ifEmpty(Expression container, ClaimPath path, ClaimValue then, ClaimValue otherwise) {
+    List<ClaimPath> ifEmpty(Expression container, ClaimPath path, ValueOnPath then, ValueOnPath otherwise) {
         return path.value().is(Plain.EMPTY)
                 ? List.of(path.giving(then))
                 : List.of(method.without(container, Plain.EMPTY, path).giving(then), path.giving(otherwise));
@@ -96,7 +96,7 @@ record ClaimExpressions(WonClaims method) {
 
     private ClaimPath assign(Expression.Assignment assignment, ClaimPath path) {
         String name = variableOf(assignment.target());
-        ClaimValue value = switch (assignment.operator()) {
+        ValueOnPath value = switch (assignment.operator()) {
             case "=" -> method.kept(assignment.value(), path);
             case "+=" -> path.get(name).plus(path.value());
             case "|=" -> path.value().is(Plain.FALSE) ? path.get(name) : Plain.UNKNOWN;
@@ -117,8 +117,8 @@ record ClaimExpressions(WonClaims method) {
         List<Expression> operands = operation.operands();
         Optional<String> changed = Trees.changedBy(operation).map(ClaimExpressions::variableOf);
         if (changed.isPresent()) {
-            ClaimValue step = operation.operator().contains("++") ? Range.POSITIVE : Plain.UNKNOWN;
-            ClaimValue old = path.get(changed.get());
+            ValueOnPath step = operation.operator().contains("++") ? Range.POSITIVE : Plain.UNKNOWN;
+            ValueOnPath old = path.get(changed.get());
             return List.of(path.set(changed.get(), old.plus(step)).giving(old.with(step)));
         }
         return switch (operation.operator()) {
@@ -127,8 +127,8 @@ record ClaimExpressions(WonClaims method) {
             case "!" -> negated(method.evaluate(operands.get(0), path));
             case "==" -> equal(operands, path);
             case "!=" -> negated(equal(operands, path));
-            case "<" -> compare(operands, path, ClaimValue::lessThan);
-            case ">=" -> negated(compare(operands, path, ClaimValue::lessThan));
+            case "<" -> compare(operands, path, ValueOnPath::lessThan);
+            case ">=" -> negated(compare(operands, path, ValueOnPath::lessThan));
             case ">" -> compare(operands, path, (left, right) -> right.lessThan(left));
             case "<=" -> negated(compare(operands, path, (left, right) -> right.lessThan(left)));
             default ->
@@ -146,7 +146,7 @@ record ClaimExpressions(WonClaims method) {
     private List<ClaimPath> equal(List<Expression> operands, ClaimPath path) {
         Expression tested = operands.get(Trees.isLiteral(operands.get(0), "null") ? 1 : 0);
         if (operands.stream().noneMatch(each -> Trees.isLiteral(each, "null"))) {
-            return compare(operands, path, ClaimValue::equalTo);
+            return compare(operands, path, ValueOnPath::equalTo);
         }
         return ClaimPath.then(
                 method.evaluate(tested, path),
@@ -155,16 +155,16 @@ record ClaimExpressions(WonClaims method) {
                         : List.of(each.giving(each.value().equalTo(Plain.NULL))));
     }
 
-    List<ClaimPath> compare(List<Expression> operands, ClaimPath path, BinaryOperator<ClaimValue> test) {
+    List<ClaimPath> compare(List<Expression> operands, ClaimPath path, BinaryOperator<ValueOnPath> test) {
         return ClaimPath.then(
                 method.evaluate(operands.get(0), path), left -> fold(operands.subList(1, operands.size()), left, test));
     }
 
     private List<ClaimPath> shortCircuit(List<Expression> operands, boolean decisive, ClaimPath path) {
         if (operands.isEmpty()) {
-            return List.of(path.giving(ClaimValue.of(!decisive)));
+            return List.of(path.giving(ValueOnPath.of(!decisive)));
         }
-        Function<ClaimPath, List<ClaimPath>> stop = each -> List.of(each.giving(ClaimValue.of(decisive)));
+        Function<ClaimPath, List<ClaimPath>> stop = each -> List.of(each.giving(ValueOnPath.of(decisive)));
         Function<ClaimPath, List<ClaimPath>> rest =
                 each -> shortCircuit(operands.subList(1, operands.size()), decisive, each);
         return choose(operands.get(0), path, decisive ? stop : rest, decisive ? rest : stop);

@@ -1,18 +1,19 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.cfg.Analysis;
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.cfg.Edge;
-import dev.fencing.code.cfg.Instruction;
-import dev.fencing.code.cfg.Node;
-import dev.fencing.code.cfg.Solver;
-import dev.fencing.code.checks.claims.ClaimValue.Plain;
-import dev.fencing.code.checks.claims.ClaimValue.Range;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.methods.ValueOnPath.Plain;
+import dev.fencing.java.claims.methods.ValueOnPath.Range;
+import dev.fencing.java.claims.steps.KeyNames;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.cfg.DataflowAnalysis;
+import dev.fencing.java.syntax.cfg.Edge;
+import dev.fencing.java.syntax.cfg.Instruction;
+import dev.fencing.java.syntax.cfg.Node;
+import dev.fencing.java.syntax.cfg.Solver;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Follows the paths of a claim method through its statements. Paths are kept apart, so a flag can carry a count. */
-record ClaimFlow(WonClaims method) implements Analysis<Set<ClaimPath>> {
+record ClaimFlow(WonClaims method) implements DataflowAnalysis<Set<ClaimPath>> {
 
     private static final String RESULT = "<result>";
     private static final String SELECTOR = "<selector>";
@@ -87,7 +88,7 @@ record ClaimFlow(WonClaims method) implements Analysis<Set<ClaimPath>> {
         } else if (instruction instanceof Instruction.Match match
                 && match.variable().isPresent()) {
             Expression.TypePattern pattern = match.variable().get();
-            ClaimValue value = path.get(SELECTOR);
+            ValueOnPath value = path.get(SELECTOR);
             boolean isCertain =
                     value instanceof Range && Containers.isValue(pattern.type().name());
             return List.of(path.set(pattern.name(), value).giving(isCertain ? Plain.TRUE : Plain.UNKNOWN));
@@ -109,7 +110,7 @@ record ClaimFlow(WonClaims method) implements Analysis<Set<ClaimPath>> {
     }
 
     private List<ClaimPath> iterate(Statement.Loop loop, Expression over, ClaimPath path) {
-        ClaimValue elements = path.get(elements(loop));
+        ValueOnPath elements = path.get(elements(loop));
         boolean claims = method.claimIn(loop.body().span()).isPresent();
         List<ClaimPath> next = new ArrayList<>();
         if (!elements.is(Plain.EMPTY)) {

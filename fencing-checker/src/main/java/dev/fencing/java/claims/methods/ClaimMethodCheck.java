@@ -1,34 +1,37 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.calls.ClaimImplementations;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.ClaimValues;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.Repositories;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.mapper.MapperSql;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.claims.results.DroppedAnswers;
+import dev.fencing.java.claims.results.LastAcknowledgements;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.BoundValueTracer;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.calls.ClaimImplementations;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.text.Expansion;
-import dev.fencing.write.Target;
+import dev.fencing.sql.mybatis.MapperSql;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.writes.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -76,7 +79,7 @@ public final class ClaimMethodCheck {
             new DroppedAnswers(body, declared, steps, summaries, lastAcknowledgements()).check();
         }
         if (body.place().claims() && !body.code().isEmpty()) {
-            new ClaimValues(body)
+            new BoundValueTracer(body)
                     .traced()
                     .ifPresent(values -> new ClaimResultCheck(body, values, steps, summaries).check());
             new RowMapperCheck(body, declared, steps, summaries).check();

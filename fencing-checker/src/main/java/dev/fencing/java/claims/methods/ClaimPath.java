@@ -1,9 +1,10 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.claims.ClaimValue.Candidate;
-import dev.fencing.code.checks.claims.ClaimValue.Plain;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.methods.ValueOnPath.Candidate;
+import dev.fencing.java.claims.methods.ValueOnPath.Plain;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * @param claim the last claim that the path has tried
  * @param value that of the expression that was evaluated last
  */
-record ClaimPath(Optional<Span> claim, Outcome outcome, Map<String, ClaimValue> variables, ClaimValue value) {
+record ClaimPath(Optional<Span> claim, Outcome outcome, Map<String, ValueOnPath> variables, ValueOnPath value) {
 
     /** Which of its rows the last claim has changed. */
     enum Outcome {
@@ -54,28 +55,28 @@ record ClaimPath(Optional<Span> claim, Outcome outcome, Map<String, ClaimValue> 
         return new ClaimPath(claim, hasWon() ? Outcome.SOME : outcome, variables, value);
     }
 
-    ClaimPath giving(ClaimValue result) {
+    ClaimPath giving(ValueOnPath result) {
         return new ClaimPath(claim, outcome, variables, result);
     }
 
     /** Returns the value, which is proved if it is the one candidate that the path has just won. */
-    ClaimValue settled() {
+    ValueOnPath settled() {
         return hasWon() && (value.is(Candidate.ONE) || value.is(Candidate.LAST)) ? Plain.WON : value;
     }
 
-    ClaimValue get(String variable) {
+    ValueOnPath get(String variable) {
         return variables.getOrDefault(variable, Plain.UNKNOWN);
     }
 
-    ClaimPath set(String variable, ClaimValue content) {
-        Map<String, ClaimValue> changed = new HashMap<>(variables);
+    ClaimPath set(String variable, ValueOnPath content) {
+        Map<String, ValueOnPath> changed = new HashMap<>(variables);
         changed.put(variable, content);
         changed.remove(variable, Plain.UNKNOWN);
         return new ClaimPath(claim, outcome, changed, value);
     }
 
     /** Replaces the unproved values among some variables. */
-    ClaimPath proving(Stream<String> names, ClaimValue content) {
+    ClaimPath proving(Stream<String> names, ValueOnPath content) {
         ClaimPath path = this;
         for (String name : names.toList()) {
             path = get(name) instanceof Candidate ? path.set(name, content) : path;

@@ -1,24 +1,26 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.cfg.Taint;
-import dev.fencing.code.checks.earlier.EarlierClaimReports;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.results.ResultAnalysis;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.BodyCalls;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.claims.steps.KeyNames;
+import dev.fencing.java.flow.locks.LockedValues;
+import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.summaries.BodyCalls;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.reporting.earlier.EarlierClaimReports;
+import dev.fencing.java.syntax.cfg.Taint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sql.proof.claim.EpochQuery;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -114,7 +116,7 @@ final class ClaimResultCheck {
         Comparator<Span> order = Comparator.comparingInt(Span::start);
         Optional<Span> query = results.stream()
                 .flatMap(path ->
-                        path.value() instanceof ClaimValue.OtherRows rows ? Stream.of(rows.query()) : Stream.empty())
+                        path.value() instanceof ValueOnPath.OtherRows rows ? Stream.of(rows.query()) : Stream.empty())
                 .min(order);
         if (reads.stream()
                 .anyMatch(read -> read.query().kind() == EpochQuery.Kind.SESSION

@@ -1,27 +1,28 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.checks.claims.ClaimPath.Outcome;
-import dev.fencing.code.checks.claims.ClaimValue.Plain;
-import dev.fencing.code.checks.claims.ClaimValue.Range;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.NoRow;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.proof.claim.RowKeys;
+import dev.fencing.java.claims.methods.ClaimPath.Outcome;
+import dev.fencing.java.claims.methods.ValueOnPath.Plain;
+import dev.fencing.java.claims.methods.ValueOnPath.Range;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.NoRow;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sql.proof.claim.RowKeys;
 import java.util.Optional;
 
 /** Gives a claim statement its result on each path; see {@link NoRow}. */
 record ClaimResults(MethodState body, ClaimSteps.Claim claim) {
 
     /** Returns nothing if the call throws. */
-    Optional<ClaimValue> of(Outcome outcome) {
+    Optional<ValueOnPath> of(Outcome outcome) {
         boolean isLost = outcome == Outcome.NONE;
         if (claim.output() == ClaimOutput.ANY_ROWS) {
-            return Optional.of(new ClaimValue.OtherRows(claim.call().span()));
+            return Optional.of(new ValueOnPath.OtherRows(claim.call().span()));
         }
         return Optional.ofNullable(
                 switch (withoutRow()) {
                     case ZERO, WRAPPED_ZERO -> isLost || !claim.output().hasRows() ? count(outcome) : Plain.WON;
-                    case FALSE -> ClaimValue.of(!isLost);
+                    case FALSE -> ValueOnPath.of(!isLost);
                     case NULL -> isLost ? Plain.NULL : Plain.WON;
                     case EMPTY, EMPTY_CURSOR -> isLost ? Plain.EMPTY : Plain.WON;
                     case CONVERTED -> isLost ? Plain.UNKNOWN : Plain.WON;
@@ -45,7 +46,7 @@ record ClaimResults(MethodState body, ClaimSteps.Claim claim) {
                 .orElse(NoRow.ANYTHING);
     }
 
-    private ClaimValue count(Outcome outcome) {
+    private ValueOnPath count(Outcome outcome) {
         long listed = claim.keys().names().distinct().count();
         return switch (outcome) {
             case NONE -> new Range(0, 0, true);

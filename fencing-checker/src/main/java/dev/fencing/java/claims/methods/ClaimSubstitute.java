@@ -1,26 +1,26 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.ClaimImplementations;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.program.KeyFields;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ExternalEffects;
-import dev.fencing.code.library.JavaTime;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.InputReads;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.transactions.model.KeyFields;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.ExternalReads;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ExternalEffects;
+import dev.fencing.java.libraries.JavaTime;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.ClaimImplementations;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -117,7 +117,7 @@ final class ClaimSubstitute {
             } else if (body.targetsWithBody(call).size() > 1) {
                 hasState = true;
             } else {
-                runsQuery |= new InputReads(graph.module(), summaries).isOne(state, each);
+                runsQuery |= new ExternalReads(graph.module(), summaries).isOne(state, each);
                 hasState |= each instanceof Expression.Call && isUnseen(body, call);
             }
         }

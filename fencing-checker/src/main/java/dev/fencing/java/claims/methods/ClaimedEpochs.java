@@ -1,18 +1,19 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.flow.locks.LockedValues;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.proof.claim.EpochQuery;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,7 +120,7 @@ record ClaimedEpochs(
         } else if (result instanceof Expression.Call call
                 && call.arguments().stream().anyMatch(Expression.Lambda.class::isInstance)
                 && !body.executedBy(call).iterator().hasNext()
-                && (Transactions.passesHandle(call.name()) || call.name().equals("execute"))) {
+                && (TransactionApis.passesHandle(call.name()) || call.name().equals("execute"))) {
             inner = call.arguments().stream()
                     .flatMap(callback -> syntax.results(callback).stream())
                     .toList();

@@ -1,24 +1,26 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.models.orm.PersistenceContextCalls;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.proof.claim.EpochQuery;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.claims.steps.GeneratedQuery;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.flow.models.orm.PersistenceContextCalls;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.proof.claim.EpochQuery;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the calls in and below a claim method whose rows have the epoch from before the claim. Those are the earlier
  * queries, and the later ones that JPA answers with an entity which it already has: no update refreshes that.
  */
-final class OldRows {
+public final class OldRows {
 
     /** One call of a method, below the claim method. */
     record Run(MethodState body, @Nullable Run caller, Expression.@Nullable Call call) {
@@ -189,7 +191,7 @@ final class OldRows {
      * Returns the step without which JPA reads a job with its old epoch. It is empty if the program has no managed
      * entity.
      */
-    static String clearing(ProgramIndex module) {
+    public static String clearing(ProgramIndex module) {
         return Entities.of(module).all().stream().anyMatch(Entities.Entity::tracked)
                 ? " With JPA, the update needs @Modifying(flushAutomatically = true, clearAutomatically = true)."
                 : "";

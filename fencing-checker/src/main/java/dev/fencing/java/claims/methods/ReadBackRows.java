@@ -1,15 +1,18 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.checks.claims.ClaimPath.Outcome;
-import dev.fencing.code.checks.claims.ClaimValue.Candidate;
-import dev.fencing.code.checks.claims.ClaimValue.Plain;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.proof.claim.RowKeys;
+import dev.fencing.java.claims.methods.ClaimPath.Outcome;
+import dev.fencing.java.claims.methods.ValueOnPath.Candidate;
+import dev.fencing.java.claims.methods.ValueOnPath.Plain;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.claims.steps.KeyName;
+import dev.fencing.java.claims.steps.KeyNames;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.sql.proof.claim.EpochQuery;
+import dev.fencing.sql.proof.claim.RowKeys;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
@@ -31,7 +34,7 @@ import java.util.stream.Stream;
  */
 record ReadBackRows(MethodState body, ClaimSteps steps, List<ClaimSteps.Claim> claims, KeyNames names) {
 
-    ClaimValue valueOf(ClaimSteps.Read read, ClaimPath path) {
+    ValueOnPath valueOf(ClaimSteps.Read read, ClaimPath path) {
         Span at = read.call().span();
         Predicate<ClaimSteps.Claim> comesLater =
                 claim -> at.end() < claim.call().span().end();
@@ -49,7 +52,7 @@ record ReadBackRows(MethodState body, ClaimSteps steps, List<ClaimSteps.Claim> c
         }
         boolean hasUntriedKeys = selectsUntriedKeys(read, path);
         boolean isOfLastClaim = isOfLastClaim(read, path);
-        return path.hasWon() && isOfLastClaim && !hasUntriedKeys ? Plain.WON : new ClaimValue.OtherRows(at);
+        return path.hasWon() && isOfLastClaim && !hasUntriedKeys ? Plain.WON : new ValueOnPath.OtherRows(at);
     }
 
     private boolean selectsByEpochOrTicket(ClaimSteps.Read read) {

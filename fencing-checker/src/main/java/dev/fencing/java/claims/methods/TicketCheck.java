@@ -1,35 +1,36 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.earlier.EarlierClaimReports;
-import dev.fencing.code.checks.file.FileFindings;
-import dev.fencing.code.execution.SharedTickets;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.state.Allowance;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.ClaimContext;
-import dev.fencing.code.summary.ClaimValues;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.types.FreshValues;
-import dev.fencing.code.types.ListedValues;
-import dev.fencing.code.types.Usages;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.check.ClaimStatements;
-import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.AllowanceAnnotation;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.execution.SharedTickets;
+import dev.fencing.java.jobs.summaries.BoundValueTracer;
+import dev.fencing.java.jobs.summaries.StatementContext;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.program.types.FreshValues;
+import dev.fencing.java.program.types.ListedValues;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.reporting.earlier.EarlierClaimReports;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.ClaimStatements;
+import dev.fencing.sqlrules.parse.BindParameters;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -97,8 +98,8 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
 
     /** The finding names its table only to an allowance, because the table is part of a baseline's fingerprint. */
     private void report(SqlUse use, Problem problem) {
-        List<TableName> tables = steps.claimedBy(use, ClaimContext.of(body, use));
-        List<Allowance> allowances = body.place().allowances();
+        List<TableName> tables = steps.claimedBy(use, StatementContext.of(body, use));
+        List<AllowanceAnnotation> allowances = body.place().allowances();
         if (tables.isEmpty()
                 || !tables.stream().allMatch(table -> allowances.stream().anyMatch(each -> each.covers(table)))) {
             body.problems().add(problem.replacing(EarlierClaimReports.ofRepeatedTicket(body, use, tables)));
@@ -113,9 +114,9 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
     /** Adds all that the statement binds to {@code values}. */
     private Stream<Ticket> tickets(SqlUse use, List<BoundValue> values) {
         Map<String, Ticket> bound = new HashMap<>();
-        Placeholders placeholders =
-                declared.texts(use).findFirst().map(Placeholders::in).orElse(new Placeholders(0));
-        WriteContext context = ClaimContext.of(body, use);
+        BindParameters placeholders =
+                declared.texts(use).findFirst().map(BindParameters::in).orElse(new BindParameters(0));
+        WriteContext context = StatementContext.of(body, use);
         WriteContext.Values recorded = (name, ordinal) -> {
             Optional<SqlUse.Bound> own = use.bound(name, ordinal, placeholders);
             boolean isPlaced = name.isEmpty()
@@ -187,7 +188,7 @@ record TicketCheck(MethodState body, DeclaredSql declared, ClaimSteps steps, Fil
                 .filter(each -> each.in().file().path().equals(body.file().path())
                         && each.method().span().contains(at));
         if (member.isPresent()) {
-            return new ClaimValues(in)
+            return new BoundValueTracer(in)
                     .traced()
                     .flatMap(values -> values.argumentAt(at))
                     .map(value -> new Mention(member.get(), value));

@@ -1,28 +1,28 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.library.DerivedQuery;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Repositories;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.proof.claim.TicketQuery;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.libraries.DerivedQuery;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.proof.claim.TicketQuery;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -87,7 +87,7 @@ public record TicketFinders(DeclaredSql declared, Declarations entities) {
         return tables.stream()
                 .flatMap(table -> TicketQuery.of(text.tokens(), table).stream())
                 .filter(query -> !query.parameter().contains("."))
-                .flatMap(query -> use.bound(query.parameter(), query.ordinal(), Placeholders.in(text)).stream())
+                .flatMap(query -> use.bound(query.parameter(), query.ordinal(), BindParameters.in(text)).stream())
                 .map(bound -> parameters.indexOf(bound.at()))
                 .filter(position -> position >= 0)
                 .findFirst();

@@ -1,12 +1,12 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.sql.BoundValue;
 
 /** What is known about a value on one path through a claim method. A container has the value of its elements. */
-sealed interface ClaimValue {
+sealed interface ValueOnPath {
 
-    enum Plain implements ClaimValue {
+    enum Plain implements ValueOnPath {
         UNKNOWN,
         TRUE,
         FALSE,
@@ -17,10 +17,10 @@ sealed interface ClaimValue {
     }
 
     /** An enum constant. */
-    record Named(String name) implements ClaimValue {}
+    record Named(String name) implements ValueOnPath {}
 
     /** A number. {@code isShort} is set for the count of a claim that has missed some of its rows. */
-    record Range(long least, long most, boolean isShort) implements ClaimValue {
+    record Range(long least, long most, boolean isShort) implements ValueOnPath {
         static final Range ZERO = new Range(0, 0, false);
         static final Range POSITIVE = new Range(1, Long.MAX_VALUE, false);
 
@@ -28,7 +28,7 @@ sealed interface ClaimValue {
         static final Range OTHER_SIZE = new Range(1, Integer.MAX_VALUE, false);
 
         /** Keeps only whether the sum is 0, so that a loop has few states. */
-        ClaimValue plus(Range other) {
+        ValueOnPath plus(Range other) {
             return least < 0 || other.least < 0
                     ? Plain.UNKNOWN
                     : new Range(
@@ -39,7 +39,7 @@ sealed interface ClaimValue {
     }
 
     /** An epoch for which no claim is known to have been won. Later constants need more evidence. */
-    enum Candidate implements ClaimValue {
+    enum Candidate implements ValueOnPath {
         ONE,
         /** A collection whose last element the current iteration may still claim. */
         LAST,
@@ -47,13 +47,13 @@ sealed interface ClaimValue {
     }
 
     /** The result of a query that may select other rows than those that the claim changed. */
-    record OtherRows(Span query) implements ClaimValue {}
+    record OtherRows(Span query) implements ValueOnPath {}
 
-    static ClaimValue of(boolean truth) {
+    static ValueOnPath of(boolean truth) {
         return truth ? Plain.TRUE : Plain.FALSE;
     }
 
-    static ClaimValue of(BoundValue.Constant constant) {
+    static ValueOnPath of(BoundValue.Constant constant) {
         if (constant.isNumber()) {
             long number = Long.parseLong(constant.value());
             return new Range(number, number, false);
@@ -68,7 +68,7 @@ sealed interface ClaimValue {
         };
     }
 
-    default boolean is(ClaimValue other) {
+    default boolean is(ValueOnPath other) {
         return equals(other);
     }
 
@@ -80,16 +80,16 @@ sealed interface ClaimValue {
         return !is(of(!truth));
     }
 
-    default ClaimValue negated() {
+    default ValueOnPath negated() {
         return is(Plain.TRUE) || is(Plain.FALSE) ? of(is(Plain.FALSE)) : Plain.UNKNOWN;
     }
 
-    default ClaimValue element() {
+    default ValueOnPath element() {
         return this instanceof Candidate ? Candidate.ONE : is(Plain.EMPTY) ? Plain.UNKNOWN : this;
     }
 
     /** Returns the value of something that unknown code computes from this value and another. */
-    default ClaimValue with(ClaimValue other) {
+    default ValueOnPath with(ValueOnPath other) {
         if (this instanceof Candidate one && other instanceof Candidate two) {
             return one.compareTo(two) > 0 ? one : two;
         } else if (isUnproved() && !(other instanceof OtherRows)) {
@@ -98,14 +98,14 @@ sealed interface ClaimValue {
         return other.isUnproved() ? other : Plain.UNKNOWN;
     }
 
-    default ClaimValue plus(ClaimValue other) {
+    default ValueOnPath plus(ValueOnPath other) {
         if ((is(Plain.WON) && other instanceof Range) || (this instanceof Range && other.is(Plain.WON))) {
             return Plain.WON;
         }
         return this instanceof Range one && other instanceof Range two ? one.plus(two) : with(other);
     }
 
-    default ClaimValue equalTo(ClaimValue other) {
+    default ValueOnPath equalTo(ValueOnPath other) {
         if (is(Plain.NULL) || other.is(Plain.NULL)) {
             return is(Plain.UNKNOWN) || other.is(Plain.UNKNOWN) ? Plain.UNKNOWN : of(is(other));
         } else if (lessThan(other).is(Plain.TRUE) || other.lessThan(this).is(Plain.TRUE)) {
@@ -116,7 +116,7 @@ sealed interface ClaimValue {
         return isConstant() && other.isConstant() ? of(is(other)) : Plain.UNKNOWN;
     }
 
-    default ClaimValue lessThan(ClaimValue other) {
+    default ValueOnPath lessThan(ValueOnPath other) {
         if (!(this instanceof Range one && other instanceof Range two)) {
             return Plain.UNKNOWN;
         }

@@ -1,26 +1,29 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.methods;
 
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.checks.claims.ClaimPath.Outcome;
-import dev.fencing.code.checks.claims.ClaimValue.Candidate;
-import dev.fencing.code.checks.claims.ClaimValue.Plain;
-import dev.fencing.code.checks.claims.ClaimValue.Range;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.ClaimValues;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.claims.methods.ClaimPath.Outcome;
+import dev.fencing.java.claims.methods.ValueOnPath.Candidate;
+import dev.fencing.java.claims.methods.ValueOnPath.Plain;
+import dev.fencing.java.claims.methods.ValueOnPath.Range;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.claims.steps.KeyName;
+import dev.fencing.java.claims.steps.KeyNames;
+import dev.fencing.java.flow.locks.LockedValues;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.BoundValueTracer;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -73,7 +76,7 @@ final class WonClaims {
         this.body = body;
         this.steps = steps;
         this.summaries = summaries;
-        this.values = new ClaimValues(body).traced().orElseThrow();
+        this.values = new BoundValueTracer(body).traced().orElseThrow();
         this.names = new KeyNames(body);
         this.claims = steps.of(body).claims();
         this.reads = claims.isEmpty() ? List.of() : steps.of(body).reads();
@@ -131,7 +134,7 @@ final class WonClaims {
     }
 
     /** Returns what a variable or collection keeps of a value: it remembers the key of a claim that has been won. */
-    ClaimValue kept(Expression value, ClaimPath path) {
+    ValueOnPath kept(Expression value, ClaimPath path) {
         boolean isKey = path.hasWon()
                 && path.value().is(Plain.UNKNOWN)
                 && path.lastOf(claims)
@@ -140,7 +143,7 @@ final class WonClaims {
     }
 
     /** A loser may tell its caller the key, holder or lease of a row. */
-    ClaimValue property(Expression access, String name, ClaimValue row) {
+    ValueOnPath property(Expression access, String name, ValueOnPath row) {
         String type = typeOf(access);
         String column = Names.snakeCase(Names.property(name));
         boolean isOther = claims.stream()
@@ -174,7 +177,7 @@ final class WonClaims {
     }
 
     /** Notes that a container has turned out to be empty or null. */
-    ClaimPath without(Expression container, ClaimValue nothing, ClaimPath path) {
+    ClaimPath without(Expression container, ValueOnPath nothing, ClaimPath path) {
         // Remembering each empty string would only multiply the paths.
         ClaimPath known = container instanceof Expression.Name name
                         && (path.value().isUnproved() || !Containers.isValue(typeOf(name)))
@@ -321,8 +324,8 @@ final class WonClaims {
                 // A claim method is reported itself.
                 boolean isChecked =
                         result.value().isUnproved() && callee.body.place().claims();
-                ClaimValue value = result.value() instanceof ClaimValue.OtherRows
-                        ? new ClaimValue.OtherRows(call)
+                ValueOnPath value = result.value() instanceof ValueOnPath.OtherRows
+                        ? new ValueOnPath.OtherRows(call)
                         : result.value();
                 paths.add(path.after(call, result.outcome()).giving(isChecked ? Plain.UNKNOWN : value));
             }

@@ -1,23 +1,24 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.results;
 
-import dev.fencing.code.checks.earlier.EarlierClaimReports;
-import dev.fencing.code.library.KotlinHint;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.locks.Locks;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.results.ResultAnalysis;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.summary.BodyCalls;
-import dev.fencing.code.summary.ClaimContext;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.flow.locks.Locks;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.summaries.BodyCalls;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.jobs.summaries.StatementContext;
+import dev.fencing.java.libraries.KotlinHint;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.reporting.earlier.EarlierClaimReports;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,14 +38,14 @@ import java.util.stream.Stream;
  * <p>Such a call does not throw if it misses the job, so only its result can stop the work. If nothing depends on the
  * call, a miss has changed nothing and needs no test. {@link LastAcknowledgements} looks for that work.
  */
-record DroppedAnswers(
+public record DroppedAnswers(
         MethodState body,
         DeclaredSql declared,
         ClaimSteps steps,
         MethodSummaries summaries,
         LastAcknowledgements last) {
 
-    void check() {
+    public void check() {
         if (body.place().method().isEmpty()
                 || body.code().isEmpty()
                 || body.place().claims()) {
@@ -148,7 +149,7 @@ record DroppedAnswers(
                 (statements, text, context) -> List.of(statements.endsPassedClaim(text, context));
         Stream<Boolean> own = body.executedBy(call).stream()
                 .filter(each -> each.outcome() == Operation.Outcome.COUNT)
-                .flatMap(each -> steps.in(each.use(), ClaimContext.of(body, each.use()), seen));
+                .flatMap(each -> steps.in(each.use(), StatementContext.of(body, each.use()), seen));
         Stream<Boolean> ofCallee = ClaimSteps.callee(body, call).stream()
                 .flatMap(callee -> declared.uses(callee).stream()
                         .flatMap(use -> steps.in(

@@ -1,25 +1,26 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.results;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.CallbackUse;
-import dev.fencing.code.library.IdleCalls;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.DatabaseCallers;
-import dev.fencing.code.types.Lambdas;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.CallbackUse;
+import dev.fencing.java.libraries.IdleCalls;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.program.types.MethodsLeadingToSql;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -229,7 +230,7 @@ final class JobWork {
             // Its constructor may fill its own fields, and format a message.
             return body.callees()
                     .of(code)
-                    .filter(new DatabaseCallers(graph.module())::reachesStatement)
+                    .filter(new MethodsLeadingToSql(graph.module())::reachesStatement)
                     .isPresent();
         }
         List<Member> targets = targets(body, code);

@@ -1,41 +1,41 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.results;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.checks.jobs.EffectCalls;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.program.AssumedSql;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.entity.EntityChanges;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.ExternalEffects;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.results.FollowingCode;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.StatementRole;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.transactions.model.AssumedSql;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.flow.rejections.FollowingCode;
+import dev.fencing.java.jobs.entities.EntityChanges;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.EffectCalls;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.ExternalEffects;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -328,7 +328,7 @@ public final class KnownWork {
         return model.sql().declared().isRepository(declared.className())
                 || !Callee.COUNTS.contains(model.callee(declared).result())
                 || declared.isCompiled()
-                || View.of(model.module()) == View.ONE_MODULE;
+                || BuildVisibility.of(model.module()) == BuildVisibility.ONE_MODULE;
     }
 
     private List<StatementRole> rolesOf(TypedBody body, Expression.Call call) {

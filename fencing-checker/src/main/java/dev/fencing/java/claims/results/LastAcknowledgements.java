@@ -1,33 +1,36 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.results;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.cfg.Taint;
-import dev.fencing.code.dataflow.EpochFields;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.CallbackUse;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.results.FollowingCode;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.proof.claim.RowKeys;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.steps.ClaimSteps;
+import dev.fencing.java.claims.steps.KeyName;
+import dev.fencing.java.claims.steps.KeyNames;
+import dev.fencing.java.flow.evaluation.EpochFields;
+import dev.fencing.java.flow.rejections.FollowingCode;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.CallbackUse;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.cfg.Taint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.proof.claim.RowKeys;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +84,7 @@ public final class LastAcknowledgements {
 
     private record Exit(Member member, Passed passed) {}
 
-    LastAcknowledgements(ProgramIndex module, ClaimSteps steps, MethodSummaries summaries) {
+    public LastAcknowledgements(ProgramIndex module, ClaimSteps steps, MethodSummaries summaries) {
         this.steps = steps;
         this.graph = CallGraph.of(module);
         this.work = new JobWork(graph, steps, summaries);

@@ -1,16 +1,16 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.steps;
 
-import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.proof.claim.RowKeys;
-import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.java.flow.locks.LockedValues;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.proof.claim.RowKeys;
+import dev.fencing.sqlrules.parse.BindParameters;
 import java.util.List;
 
 /** Gives the keys of a statement the {@linkplain KeyNames names} of the Java values that are bound to them. */
@@ -18,8 +18,8 @@ record BoundKeys(DeclaredSql declared, SqlUse use) {
 
     /** For a statement that a body executes. */
     RowKeys in(MethodState body, LockedValues values, RowKeys keys) {
-        List<Placeholders> forms =
-                declared.texts(use).map(Placeholders::in).distinct().toList();
+        List<BindParameters> forms =
+                declared.texts(use).map(BindParameters::in).distinct().toList();
         return keys.bound((name, ordinal) -> forms.stream()
                 .map(form -> use.bound(name, ordinal, form)
                         .flatMap(bound -> values.argumentAt(bound.at()))
@@ -42,7 +42,7 @@ record BoundKeys(DeclaredSql declared, SqlUse use) {
                 .map(each -> each.method().parameters())
                 .orElse(List.of());
         List<Span> places = parameters.stream().map(Parameter::span).toList();
-        return keys.bound((name, ordinal) -> use.bound(name, ordinal, new Placeholders(callee.parameters()))
+        return keys.bound((name, ordinal) -> use.bound(name, ordinal, new BindParameters(callee.parameters()))
                 .map(bound -> places.indexOf(bound.at()))
                 .filter(position ->
                         position >= 0 && position < callee.parameterTypes().size())

@@ -1,42 +1,42 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.steps;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.models.mybatis.MapperScripts;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.ClaimContext;
-import dev.fencing.code.summary.ClaimValues;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.summary.PassedConstants;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.types.Lambdas;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.proof.claim.Grant;
-import dev.fencing.proof.claim.RowKeys;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.check.ClaimStatements;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.transactions.RowStatement;
+import dev.fencing.java.flow.locks.LockedValues;
+import dev.fencing.java.flow.models.mybatis.MapperScripts;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.BoundValueTracer;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.jobs.summaries.PassedConstants;
+import dev.fencing.java.jobs.summaries.StatementContext;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
-import dev.fencing.text.Expansion;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sql.proof.claim.EpochQuery;
+import dev.fencing.sql.proof.claim.Grant;
+import dev.fencing.sql.proof.claim.RowKeys;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.ClaimStatements;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -50,7 +50,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the calls of a method that claim, lock, read or acknowledge a row of a claim table. */
-final class ClaimSteps {
+public final class ClaimSteps {
 
     /**
      * A call that claims, itself or in its callee.
@@ -59,7 +59,7 @@ final class ClaimSteps {
      * @param tickets the identities of the unique values that the claim stores
      * @param isBatch whether a library runs the statement once for each of several keys
      */
-    record Claim(
+    public record Claim(
             Expression.Call call,
             Grant grant,
             List<SqlUse> uses,
@@ -74,7 +74,7 @@ final class ClaimSteps {
      *
      * @param tickets the identities of the unique values by which it selects the row
      */
-    record Read(
+    public record Read(
             Expression.Call call,
             EpochQuery query,
             boolean givenEpoch,
@@ -83,15 +83,16 @@ final class ClaimSteps {
             boolean isSingle) {}
 
     /** A call that locks rows of a claim table, itself or in its callee. */
-    record Lock(Expression.Call call, RowKeys keys) {}
+    public record Lock(Expression.Call call, RowKeys keys) {}
 
     /**
      * A call that changes the row of its own claim, itself or in its callee. {@code isLast} is set if that ends the
      * claim.
      */
-    record Acknowledgement(Expression.Call call, RowKeys keys, boolean isLast) {}
+    public record Acknowledgement(Expression.Call call, RowKeys keys, boolean isLast) {}
 
-    record Steps(List<Claim> claims, List<Read> reads, List<Lock> locks, List<Acknowledgement> acknowledgements) {
+    public record Steps(
+            List<Claim> claims, List<Read> reads, List<Lock> locks, List<Acknowledgement> acknowledgements) {
         Steps() {
             this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         }
@@ -104,7 +105,8 @@ final class ClaimSteps {
     private final MethodSummaries summaries;
     private final IdentityHashMap<MethodState, Steps> known = new IdentityHashMap<>();
 
-    ClaimSteps(DeclaredSql declared, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
+    public ClaimSteps(
+            DeclaredSql declared, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
         this.declared = declared;
         this.parser = declared.module().sql();
         this.declarations = declarations;
@@ -112,15 +114,15 @@ final class ClaimSteps {
         this.summaries = summaries;
     }
 
-    SessionWrites sessionWrites() {
+    public SessionWrites sessionWrites() {
         return new SessionWrites(declared, summaries);
     }
 
-    boolean hasTables() {
+    public boolean hasTables() {
         return !declarations.claims().isEmpty();
     }
 
-    Steps of(MethodState body) {
+    public Steps of(MethodState body) {
         // A recursive call finds no steps.
         Steps earlier = known.putIfAbsent(body, new Steps());
         if (earlier != null) {
@@ -128,7 +130,7 @@ final class ClaimSteps {
         }
         Steps found = new Steps();
         try {
-            new ClaimValues(body).traced().filter(any -> hasTables()).ifPresent(values -> {
+            new BoundValueTracer(body).traced().filter(any -> hasTables()).ifPresent(values -> {
                 for (Expression code : body.callsInOrder()) {
                     if (!(code instanceof Expression.New)) {
                         addSteps(body, code, values, found);
@@ -145,7 +147,7 @@ final class ClaimSteps {
     private void addSteps(MethodState body, Expression code, LockedValues values, Steps found) {
         Expression.Call call = body.syntax().asCall(code);
         KeyNames names = new KeyNames(body);
-        List<SqlUse> uses = new ClaimValues(body).executedBy(code);
+        List<SqlUse> uses = new BoundValueTracer(body).executedBy(code);
         int reads = found.reads().size();
         // JPQL with a result class is not among those, because it cannot write. It may still read the claimed rows.
         List<SqlUse> typedQueries = body.executedBy(code).stream()
@@ -153,7 +155,7 @@ final class ClaimSteps {
                 .filter(use -> use.language() == Operation.Language.ENTITIES)
                 .toList();
         for (SqlUse use : uses.isEmpty() ? typedQueries : uses) {
-            WriteContext context = ClaimContext.of(body, use);
+            WriteContext context = StatementContext.of(body, use);
             addStatement(
                     call,
                     use,
@@ -302,7 +304,7 @@ final class ClaimSteps {
     }
 
     /** Returns the tables in which a statement claims a job, also if it names them by their entities. */
-    List<TableName> claimedBy(SqlUse use, WriteContext context) {
+    public List<TableName> claimedBy(SqlUse use, WriteContext context) {
         return in(use, context, ClaimStatements::claimsIn)
                 .map(claim -> claim.keys().table().name())
                 .map(name -> use.language() == Operation.Language.ENTITIES
@@ -313,11 +315,11 @@ final class ClaimSteps {
     }
 
     /** One of the searches of {@link ClaimStatements}. */
-    interface Search<T> {
+    public interface Search<T> {
         List<T> in(ClaimStatements statements, ParsedSql text, WriteContext context);
     }
 
-    <T> Stream<T> in(SqlUse use, WriteContext context, Search<T> search) {
+    public <T> Stream<T> in(SqlUse use, WriteContext context, Search<T> search) {
         ClaimStatements statements = new ClaimStatements(
                 use.language() == Operation.Language.ENTITIES ? queries.declarations() : declarations);
         return Expansion.of(use.text()).stream()
@@ -328,7 +330,7 @@ final class ClaimSteps {
                 });
     }
 
-    static WriteContext contextOf(MethodState body, Callee callee, SqlUse use) {
+    public static WriteContext contextOf(MethodState body, Callee callee, SqlUse use) {
         return WriteContext.NONE.with(
                 List.of(),
                 (name, ordinal) -> body.module()
@@ -344,7 +346,7 @@ final class ClaimSteps {
         if (name.contains(".")) {
             return Optional.empty();
         }
-        return use.bound(name, ordinal, new Placeholders(callee.parameters()))
+        return use.bound(name, ordinal, new BindParameters(callee.parameters()))
                 .flatMap(bound -> parameters(body, callee).stream()
                         .filter(each -> each.span().equals(bound.at()))
                         .findFirst())
@@ -372,7 +374,7 @@ final class ClaimSteps {
     }
 
     /** The call may stand for a method reference. */
-    static Optional<Callee> callee(MethodState body, Expression call) {
+    public static Optional<Callee> callee(MethodState body, Expression call) {
         return body.site(call)
                 .or(() -> body.calls().keySet().stream()
                         .filter(each -> each.span().equals(call.span()))
@@ -399,7 +401,7 @@ final class ClaimSteps {
                 .collect(Collectors.toSet());
     }
 
-    <T> Stream<T> in(RowStatement statement, Search<T> search) {
+    public <T> Stream<T> in(RowStatement statement, Search<T> search) {
         return search
                 .in(
                         new ClaimStatements(statement.namesEntity() ? queries.declarations() : declarations),

@@ -1,23 +1,23 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.steps;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.DerivedQuery;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.proof.claim.RowKeys;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
+import dev.fencing.java.flow.locks.LockedValues;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.DerivedQuery;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.proof.claim.EpochQuery;
+import dev.fencing.sql.proof.claim.RowKeys;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param columns those that it requires to have given values, as far as they are known
  * @param values the values by which it selects
  */
-record GeneratedQuery(
+public record GeneratedQuery(
         MethodState body, Expression.Call call, ClaimTable table, List<String> columns, List<Expression> values) {
 
     static Optional<GeneratedQuery> of(MethodState body, Expression.Call call, Declarations declarations) {
@@ -42,7 +42,7 @@ record GeneratedQuery(
     }
 
     /** Returns the class of the objects that a library loads for a call. */
-    static Optional<String> rowType(MethodState body, Expression.Call call) {
+    public static Optional<String> rowType(MethodState body, Expression.Call call) {
         TypedBody typed = body.typed();
         StaticType result = typed.type(call).content();
         Optional<StaticType> stored = typed.stored(typed.type(typed.receiver(call)));

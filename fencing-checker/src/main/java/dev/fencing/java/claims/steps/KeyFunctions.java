@@ -1,14 +1,14 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.steps;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.StatefulMethods;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.StatefulMethods;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.stream.Stream;
 
 /**

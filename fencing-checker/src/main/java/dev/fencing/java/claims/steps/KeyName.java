@@ -1,8 +1,8 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.steps;
 
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Span;
-import dev.fencing.proof.claim.RowKeys;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.proof.claim.RowKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * <p>Names pass through {@link RowKeys} as text, beside the literals of the SQL. The relations below compare that text,
  * and so only approximate how a key was computed.
  */
-record KeyName(String text) {
+public record KeyName(String text) {
     static final KeyName UNKNOWN = new KeyName(RowKeys.UNKNOWN);
 
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\d{1,3})}");
@@ -36,7 +36,7 @@ record KeyName(String text) {
     private static final String LOOKUP = ".get(";
 
     /** Returns the names of the values that a statement requires in its key columns. */
-    static Stream<KeyName> allIn(RowKeys keys) {
+    public static Stream<KeyName> allIn(RowKeys keys) {
         return keys.names().map(KeyName::new);
     }
 
@@ -106,27 +106,27 @@ record KeyName(String text) {
      * Whether these keys count as taken from every element of a collection: their name mentions it, and selects no
      * single element. A {@linkplain #function function} that may drop some is named as if it selected one.
      */
-    boolean covers(KeyName collection) {
+    public boolean covers(KeyName collection) {
         return text.contains(collection.text) && !selectsFrom(collection);
     }
 
     /** Whether these keys are taken from only some elements of a collection. */
-    boolean selectsFrom(KeyName collection) {
+    public boolean selectsFrom(KeyName collection) {
         return text.contains(collection.text + LIST_ELEMENT) || text.contains(collection.text + LOOKUP);
     }
 
     /** Whether it is the same in each call of its method, as a literal or a field is. */
-    boolean isFixed() {
+    public boolean isFixed() {
         return !text.contains("<") && !PARAMETER.matcher(text).find();
     }
 
     /** Whether this name begins with that of a value, as those of its properties and elements do. */
-    boolean isRootedAt(KeyName value) {
+    public boolean isRootedAt(KeyName value) {
         return text.startsWith(value.text);
     }
 
     /** Whether this key and an element come from different positions in one list. */
-    boolean isOfOtherElementThan(KeyName element) {
+    public boolean isOfOtherElementThan(KeyName element) {
         int bracket = element.text.indexOf(LIST_ELEMENT);
         if (bracket < 0 || !element.text.endsWith("]")) {
             return false;
@@ -136,7 +136,7 @@ record KeyName(String text) {
     }
 
     /** Returns {@code id} if this names {@code owner.id}. */
-    Optional<String> propertyOf(KeyName owner) {
+    public Optional<String> propertyOf(KeyName owner) {
         return Names.parent(text).equals(owner.text) ? Optional.of(Names.simple(text)) : Optional.empty();
     }
 }

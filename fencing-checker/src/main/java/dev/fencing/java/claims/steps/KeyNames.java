@@ -1,21 +1,21 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.steps;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.StatefulMethods;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.proof.claim.RowKeys;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.StatefulMethods;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.proof.claim.RowKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,9 +33,9 @@ import java.util.stream.Stream;
  * not understood, is named by its position, and so matches only itself. Fields are assumed to keep their values, and
  * {@link KeyFunctions} judges the calls.
  */
-record KeyNames(MethodState body) {
+public record KeyNames(MethodState body) {
 
-    KeyName of(Expression value) {
+    public KeyName of(Expression value) {
         // A name can double with each variable that it passes.
         KeyName name = name(value);
         Budget.spend(20L + name.text().length());
@@ -118,7 +118,7 @@ record KeyNames(MethodState body) {
                         .anyMatch(each -> each instanceof Statement.Run run && addsTo(batch, run.expression()));
     }
 
-    Stream<KeyName> collectionsIn(Expression.Call call) {
+    public Stream<KeyName> collectionsIn(Expression.Call call) {
         return call.arguments().stream()
                 .filter(each -> isCollection(body.types().type(each).name())
                         || Trees.methodOf(each).equals("toArray"))
@@ -126,7 +126,7 @@ record KeyNames(MethodState body) {
                 .distinct();
     }
 
-    static boolean isCollection(String type) {
+    public static boolean isCollection(String type) {
         return Containers.isContainer(type) && !type.endsWith("Optional") && !Callbacks.isAsynchronous(type);
     }
 
@@ -137,7 +137,7 @@ record KeyNames(MethodState body) {
     }
 
     /** Returns the variables that have no element besides those from which the named keys were taken. */
-    Stream<String> variablesBehind(KeyName keys) {
+    public Stream<String> variablesBehind(KeyName keys) {
         BodySyntax syntax = body.syntax();
         return syntax.variables().stream()
                 .flatMap(each -> syntax.uses(each.declaration()).stream())
@@ -147,7 +147,7 @@ record KeyNames(MethodState body) {
     }
 
     /** Returns the collection of which a loop visits every element, itself or by its index. */
-    static Optional<Expression> visitedBy(Statement.Loop loop) {
+    public static Optional<Expression> visitedBy(Statement.Loop loop) {
         Expression bound = upperBound(loop).orElse(null);
         if (bound instanceof Expression.Call size && size.name().equals("size")) {
             return size.receiver();

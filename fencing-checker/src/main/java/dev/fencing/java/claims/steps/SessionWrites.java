@@ -1,27 +1,27 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.claims.steps;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.ClaimValues;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.parse.StatementKinds;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.summaries.BoundValueTracer;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sqlrules.parse.StatementKinds;
 import java.util.List;
 
 /** Finds the calls that may replace the value of MySQL's {@code LAST_INSERT_ID()}, as any generated key does. */
-record SessionWrites(DeclaredSql declared, MethodSummaries summaries) {
+public record SessionWrites(DeclaredSql declared, MethodSummaries summaries) {
 
     /** Whether a call may do so itself, in a callee, or in a listener. */
-    boolean areAt(MethodState body, Expression call) {
+    public boolean areAt(MethodState body, Expression call) {
         CallGraph graph = CallGraph.of(declared.module());
         Links links = Links.of(graph);
         Member caller = body.types().member();
@@ -29,7 +29,7 @@ record SessionWrites(DeclaredSql declared, MethodSummaries summaries) {
                 .filter(link -> link.call().span().equals(call.span()))
                 .map(Links.Link::callee)
                 .toList();
-        return areIn(new ClaimValues(body).executedBy(call))
+        return areIn(new BoundValueTracer(body).executedBy(call))
                 || isGenerated(graph.body(caller), body.syntax().asCall(call))
                 || links.below(callees).stream().anyMatch(each -> areIn(graph.body(each)));
     }

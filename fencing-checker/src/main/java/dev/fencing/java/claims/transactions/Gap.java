@@ -1,12 +1,13 @@
-package dev.fencing.code.commit;
+package dev.fencing.java.claims.transactions;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.types.Exceptions;
-import dev.fencing.rule.FixKind;
+import dev.fencing.finding.FixKind;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.types.Exceptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -133,7 +134,7 @@ public record Gap(GapKind kind, List<String> details, Optional<Position> exit, O
     }
 
     public static String name(Member member) {
-        return KotlinLibrary.sourceName(CodeSummaries.fullName(member));
+        return KotlinLibrary.sourceName(CodeSummaryBuilder.fullName(member));
     }
 
     private static String where(String preposition, Optional<Position> exit) {

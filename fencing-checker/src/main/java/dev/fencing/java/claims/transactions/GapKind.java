@@ -1,6 +1,7 @@
-package dev.fencing.code.commit;
+package dev.fencing.java.claims.transactions;
 
-import dev.fencing.rule.FixKind;
+import dev.fencing.finding.FixKind;
+import dev.fencing.java.program.resolve.Position;
 import java.util.List;
 import java.util.Optional;
 

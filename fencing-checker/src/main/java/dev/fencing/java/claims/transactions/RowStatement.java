@@ -1,6 +1,7 @@
-package dev.fencing.code.commit;
+package dev.fencing.java.claims.transactions;
 
-import dev.fencing.table.RowLock;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.sql.tables.RowLock;
 import java.util.Optional;
 
 /**

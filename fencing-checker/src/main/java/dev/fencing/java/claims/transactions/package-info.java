@@ -13,8 +13,8 @@
  *   <li>It is given the epoch of one claim: {@code claimcheck.CheckedClaims}. The package {@code checks.claims} shows
  *       that this epoch comes from a claim, and that the claim was won.
  *   <li>It is given the key of that claim: {@code claimcheck.ClaimKeys}.
- *   <li>The code has seen that it found the row: {@code claimcheck.CheckResults} and {@code state.KnownValues}.
- *   <li>The written values are those of the same job: {@code goals.WriteProof}, with {@code goals.CallOperands} for
+ *   <li>The code has seen that it found the row: {@code claimcheck.ClaimCheckValues} and {@code state.KnownValues}.
+ *   <li>The written values are those of the same job: {@code goals.WriteProof}, with {@code goals.MixedOperands} for
  *       callers and {@code program.Buffers} for fields.
  *   <li>The call passes a proxy: {@code ProxyTracer} in {@code code.execution}.
  *   <li>That proxy begins a transaction, and no advice interferes: {@code spring.ProxyReader} and
@@ -30,6 +30,6 @@
  * </ol>
  */
 @NullMarked
-package dev.fencing.code.commit;
+package dev.fencing.java.claims.transactions;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,13 +1,13 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.stream.Stream;
 
 /**
  * The calls through which a search has followed its object into a member. The member's other callers do not pass it.
  */
-public record Arrival(Frames frames, SearchFrame frame) {
+public record Arrival(SearchFrames frames, SearchFrame frame) {
 
     /** Whether the member has the object whoever calls it, because it makes the object or takes it from a field. */
     public boolean isForAnyCaller() {

@@ -1,21 +1,21 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.types.Usages;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The step back from an expression to those that may have given it its object, across calls and fields. */
-record Definitions(ForeignFlow flow) {
+record BackwardSteps(ForeignFlow flow) {
 
     /** Returns none if the object is made here, or comes from code that is not in view. */
     List<SearchPlace> of(SearchPlace place) {

@@ -1,12 +1,12 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
 
 /**
  * The receiver or an argument of a call. {@code position} is an index, or
- * {@link dev.fencing.code.calls.TypedBody#RECEIVER}.
+ * {@link dev.fencing.java.program.calls.TypedBody#RECEIVER}.
  */
 public record CallOperand(Member member, Expression.Call call, int position, Arrival arrival) {
 

@@ -1,18 +1,18 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -69,7 +69,7 @@ record CallSteps(ForeignFlow flow, SearchPlace site) {
         } else if (position == TypedBody.RECEIVER) {
             flow.reach(flow.frames.enter(target, site).self());
         } else {
-            new Steps(flow)
+            new ForwardSteps(flow)
                     .pass(flow.frames.enter(target, site), target.method().parameters(), position);
         }
     }
@@ -77,7 +77,7 @@ record CallSteps(ForeignFlow flow, SearchPlace site) {
     private void pass(SearchFrame frame, List<Parameter> parameters, IntPredicate positions) {
         IntStream.range(0, parameters.size())
                 .filter(positions)
-                .forEach(i -> new Steps(flow).pass(frame, parameters, i));
+                .forEach(i -> new ForwardSteps(flow).pass(frame, parameters, i));
     }
 
     /** The first input of {@code Type::method} is the receiver, unless the method is static. */
@@ -108,7 +108,8 @@ record CallSteps(ForeignFlow flow, SearchPlace site) {
         return flow.module
                 .type(site.frame().body().owner(site.call()))
                 .flatMap(in -> IntStream.rangeClosed(1, in.type().fields().size())
-                        .filter(count -> !Methods.components(in.type(), count).isEmpty())
+                        .filter(count ->
+                                !MethodLookup.components(in.type(), count).isEmpty())
                         .boxed()
                         .findFirst())
                 .orElse(2);
@@ -122,7 +123,7 @@ record CallSteps(ForeignFlow flow, SearchPlace site) {
             return;
         }
         if (isOpen && position != TypedBody.RECEIVER) {
-            Targets.Found found = new Targets(flow).of(site.receiver());
+            PossibleImplementations.Found found = new PossibleImplementations(flow).of(site.receiver());
             found.closures().forEach(each -> invoke(each, call.name()::equals, i -> i == position));
             Stream<Member> methods = targets.isEmpty()
                     ? found.classes().stream().flatMap(type -> flow.graph.declared(type, call.name()).stream())
@@ -137,7 +138,7 @@ record CallSteps(ForeignFlow flow, SearchPlace site) {
         if (targets.isEmpty()) {
             new LibrarySteps(flow, site).fromReceiver();
         } else if (position != TypedBody.RECEIVER) {
-            new Targets(flow)
+            new PossibleImplementations(flow)
                     .localSubclasses(targets.get(0).className())
                     .forEach(each -> invoke(each, call.name()::equals, i -> i == position));
         } else if (isOpen
@@ -193,11 +194,11 @@ record CallSteps(ForeignFlow flow, SearchPlace site) {
         flow.stores.component(type, count, position).ifPresent(flow.holders::add);
         frame.syntax().localType(Trees.nameOf(site.receiver().at())).ifPresent(local -> {
             local.fields().stream()
-                    .filter(field -> Methods.components(local, count).indexOf(field.name()) == position)
-                    .forEach(field -> new Steps(flow).define(frame, field, field.span()));
+                    .filter(field -> MethodLookup.components(local, count).indexOf(field.name()) == position)
+                    .forEach(field -> new ForwardSteps(flow).define(frame, field, field.span()));
             local.methods().stream()
                     .filter(method -> method.name().equals(BodySyntax.CONSTRUCTOR))
-                    .forEach(method -> new Steps(flow).pass(frame, method.parameters(), position));
+                    .forEach(method -> new ForwardSteps(flow).pass(frame, method.parameters(), position));
         });
         if (isDelegation()) {
             flow.stores.into(frame.self());

@@ -1,9 +1,9 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 
 /** What a search asks the value analysis about the code that its object reaches. */

@@ -1,20 +1,20 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -30,9 +30,9 @@ public final class ForeignFlow {
 
     final ProgramIndex module;
     final CallGraph graph;
-    final Frames frames;
+    final SearchFrames frames;
     final SeenHolders holders;
-    final Stores stores;
+    final ObjectStores stores;
     final FenceQuestions fences;
 
     private final SearchPlace start;
@@ -51,12 +51,12 @@ public final class ForeignFlow {
     public ForeignFlow(ProgramIndex module, FenceQuestions fences, Mention start, Predicate<Span> judged) {
         this.module = module;
         this.graph = CallGraph.of(module);
-        this.frames = new Frames(graph);
+        this.frames = new SearchFrames(graph);
         this.holders = new SeenHolders(module);
         this.fences = fences;
         this.start = frames.open(start);
         this.judged = judged;
-        this.stores = new Stores(this);
+        this.stores = new ObjectStores(this);
     }
 
     /**
@@ -86,7 +86,7 @@ public final class ForeignFlow {
     /** The search also follows the objects that only hold ours, such as a decorator with the same interface. */
     private boolean mayHaveClass(SearchPlace call, int position, String type) {
         for (Expression operand : call.frame().body().operands(call.call(), position, false)) {
-            Targets.Found found = new Targets(this).of(call.to(operand));
+            PossibleImplementations.Found found = new PossibleImplementations(this).of(call.to(operand));
             if (!found.isComplete() || found.classes().contains(type)) {
                 return true;
             }
@@ -109,7 +109,7 @@ public final class ForeignFlow {
             inputs.clear();
             stores.clear();
             seen.add(start);
-            new Steps(this).from(start);
+            new ForwardSteps(this).from(start);
             while (presenter.isEmpty() && !pending.isEmpty()) {
                 pending.remove().run();
             }
@@ -126,7 +126,7 @@ public final class ForeignFlow {
         if ((Lambdas.isClosure(place.at()) || isCreation(place) || holders.mayHold(place.type())) && isNew(place)) {
             later(() -> {
                 judge(place);
-                new Steps(this).from(place);
+                new ForwardSteps(this).from(place);
             });
         }
     }

@@ -1,28 +1,28 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.dataflow.EpochResults;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.flow.evaluation.EpochResults;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** The step from an expression to those that take its value, for each of Java's forms. */
-record Steps(ForeignFlow flow) {
+record ForwardSteps(ForeignFlow flow) {
 
     void from(SearchPlace place) {
         SearchFrame frame = place.frame();
@@ -171,7 +171,9 @@ record Steps(ForeignFlow flow) {
             flow.frames.callers(frame).stream()
                     .filter(call -> !knowsResult(call))
                     .forEach(flow::reach);
-            new Targets(flow).callsThroughLibrary(frame.member()).forEach(flow::reach);
+            new PossibleImplementations(flow)
+                    .callsThroughLibrary(frame.member())
+                    .forEach(flow::reach);
             FrameworkCalls events = FrameworkCalls.of(flow.graph);
             if (events.isListener(frame.member())) {
                 // Spring publishes what a listener returns.

@@ -1,19 +1,19 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.library.Brokers;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.libraries.Brokers;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,9 +48,9 @@ record LibrarySteps(ForeignFlow flow, SearchPlace site) {
         boolean isStatic = site.frame().types().isStatic(call);
         boolean isContainer = site.receiver().type().isContainer();
         if (ThreadTransactions.publishesEvent(call.name())) {
-            FrameworkCalls.of(flow.graph).receivers(site.frame().body(), call).forEach(new Steps(flow)::deliver);
+            FrameworkCalls.of(flow.graph).receivers(site.frame().body(), call).forEach(new ForwardSteps(flow)::deliver);
         } else if (Brokers.maySend(call.name())) {
-            subscribers(argument.type()).forEach(new Steps(flow)::deliver);
+            subscribers(argument.type()).forEach(new ForwardSteps(flow)::deliver);
         } else if (isContainer && !isStatic && Containers.looksUp(call.name(), position)) {
             return;
         } else if (Containers.keepsArgument(call.name()) || (!isStatic && !isContainer && isDeclaredForIt())) {
@@ -117,10 +117,10 @@ record LibrarySteps(ForeignFlow flow, SearchPlace site) {
         CallSteps steps = new CallSteps(flow, site);
         boolean known = false;
         for (SearchPlace argument : site.arguments().toList()) {
-            Targets.Found found = new Targets(flow).of(argument);
+            PossibleImplementations.Found found = new PossibleImplementations(flow).of(argument);
             found.closures().forEach(each -> steps.invoke(each, any -> true, any -> true));
             List<Member> methods = found.classes().stream()
-                    .flatMap(new Targets(flow)::calledByLibrary)
+                    .flatMap(new PossibleImplementations(flow)::calledByLibrary)
                     .toList();
             methods.forEach(each ->
                     IntStream.range(0, each.method().parameters().size()).forEach(i -> steps.enter(each, i)));
@@ -134,7 +134,7 @@ record LibrarySteps(ForeignFlow flow, SearchPlace site) {
         StaticType type = object.type();
         Stream.of(type, type.content())
                 .flatMap(each -> flow.holders.classesOf(each).stream())
-                .flatMap(new Targets(flow)::calledByLibrary)
+                .flatMap(new PossibleImplementations(flow)::calledByLibrary)
                 .toList()
                 .forEach(each -> new CallSteps(flow, site).enter(each, TypedBody.RECEIVER));
     }

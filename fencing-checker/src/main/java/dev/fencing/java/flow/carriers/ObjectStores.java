@@ -1,17 +1,17 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,14 +22,14 @@ import java.util.stream.Stream;
  * Follows the object into one that already exists, and so to the other references to that one. Where the search finds
  * no {@code new} for it, as for an injected bean, the field counts for all instances of its class.
  */
-final class Stores {
+final class ObjectStores {
 
     private record Visit(Optional<SearchPlace> object, Optional<String> field) {}
 
     private final ForeignFlow flow;
     private final Set<Visit> seen = new HashSet<>();
 
-    Stores(ForeignFlow flow) {
+    ObjectStores(ForeignFlow flow) {
         this.flow = flow;
     }
 
@@ -53,7 +53,7 @@ final class Stores {
 
     void everywhere(KnownField field) {
         if (seen.add(new Visit(Optional.empty(), Optional.of(field.qualifiedName())))) {
-            new Definitions(flow).reads(field).forEach(flow::reach);
+            new BackwardSteps(flow).reads(field).forEach(flow::reach);
         }
     }
 
@@ -79,7 +79,7 @@ final class Stores {
     Optional<KnownField> component(String type, int count, int position) {
         return flow.module
                 .signature(type)
-                .flatMap(in -> Methods.components(in.type(), count).stream()
+                .flatMap(in -> MethodLookup.components(in.type(), count).stream()
                         .skip(position)
                         .findFirst())
                 .flatMap(name -> flow.module.fieldSignature(type, name));
@@ -126,7 +126,7 @@ final class Stores {
         } else {
             frame.syntax().usesOf(object.at()).forEach(use -> flow.reach(frame.at(use)));
             List<SearchPlace> earlier =
-                    field.isPresent() ? List.of(object.receiver()) : new Definitions(flow).of(object);
+                    field.isPresent() ? List.of(object.receiver()) : new BackwardSteps(flow).of(object);
             earlier.forEach(each -> change(each, inner));
             if (earlier.isEmpty() && frame.types().builtBy(object.at()).isEmpty()) {
                 inner.ifPresent(this::everywhere);
@@ -154,7 +154,7 @@ final class Stores {
     }
 
     private void ofField(SearchPlace access, KnownField field, Optional<KnownField> inner) {
-        List<SearchPlace> values = new Definitions(flow).of(field);
+        List<SearchPlace> values = new BackwardSteps(flow).of(field);
         boolean isOwned = !values.isEmpty() && values.stream().allMatch(each -> each.at() instanceof Expression.New);
         if (inner.isPresent() && !isOwned) {
             everywhere(inner.get());
@@ -186,10 +186,10 @@ final class Stores {
     }
 
     private boolean isInjected(KnownField field) {
-        return new Definitions(flow)
+        return new BackwardSteps(flow)
                         .of(field).stream()
                                 .allMatch(value -> value.at() instanceof Expression.Name
-                                        && new Definitions(flow).of(value).isEmpty())
+                                        && new BackwardSteps(flow).of(value).isEmpty())
                 && field.in().type().kind() == TypeDeclaration.Kind.CLASS;
     }
 }

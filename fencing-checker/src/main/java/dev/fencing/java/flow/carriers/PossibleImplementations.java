@@ -1,25 +1,25 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.PlatformClasses;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.PlatformClasses;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the closures and classes whose code may run when a method of an interface is called on a value. */
-record Targets(ForeignFlow flow) {
+record PossibleImplementations(ForeignFlow flow) {
 
     /**
      * The code behind a value.
@@ -55,7 +55,7 @@ record Targets(ForeignFlow flow) {
                 classes.addAll(flow.module.withSupertypes(next.frame().body().owner(next.call())));
             } else if (!Lambdas.isClosure(next.at())
                     && !Containers.isValue(next.type().name())) {
-                List<SearchPlace> earlier = new Definitions(flow).of(next);
+                List<SearchPlace> earlier = new BackwardSteps(flow).of(next);
                 isComplete &= !earlier.isEmpty() || isEmpty(next);
                 Stream.concat(earlier.stream(), contents(next)).forEach(pending::add);
             }
@@ -176,7 +176,7 @@ record Targets(ForeignFlow flow) {
         BodySyntax syntax = value.frame().syntax();
         return Stream.concat(
                         syntax.usesOf(value.at()).map(value::to),
-                        value.field().stream().flatMap(new Definitions(flow)::reads))
+                        value.field().stream().flatMap(new BackwardSteps(flow)::reads))
                 .flatMap(use -> use.frame().syntax().parent(use.at()).map(use::to).stream())
                 .filter(call -> Containers.keepsArgument(Trees.methodOf(call.at())))
                 .flatMap(SearchPlace::arguments);

@@ -1,8 +1,8 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Set;
 
 /** The calls through which one search has entered methods and closures, and to which their results return. */
-final class Frames {
+final class SearchFrames {
 
     private final CallGraph graph;
     private final Map<SearchFrame, Set<SearchPlace>> callers = new HashMap<>();
     private final Map<SearchPlace, Set<SearchPlace>> invokers = new HashMap<>();
     private int size;
 
-    Frames(CallGraph graph) {
+    SearchFrames(CallGraph graph) {
         this.graph = graph;
     }
 

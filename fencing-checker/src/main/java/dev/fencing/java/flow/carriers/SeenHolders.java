@@ -1,13 +1,13 @@
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;

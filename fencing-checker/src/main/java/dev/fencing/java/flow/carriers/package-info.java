@@ -9,6 +9,6 @@
  * <p>The same search finds the calls that get any other object, such as a job without its proxy or a stored callback.
  */
 @NullMarked
-package dev.fencing.code.carriers;
+package dev.fencing.java.flow.carriers;
 
 import org.jspecify.annotations.NullMarked;

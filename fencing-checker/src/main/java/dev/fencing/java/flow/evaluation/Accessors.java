@@ -1,20 +1,20 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.models.jdk.NamedParameterModel;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Entries;
-import dev.fencing.code.value.Mutable;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.models.jdk.NamedParameterModel;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Entries;
+import dev.fencing.java.values.Mutable;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -121,7 +121,7 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
 
     /** Whether the class of the object declares the method, even if the type of the receiver could not be resolved. */
     private boolean hasSource() {
-        Methods methods = body.methods();
+        MethodLookup methods = body.methods();
         return object.cells().stream()
                 .flatMap(cell -> methods
                         .method(cell.type(), call.name(), call.arguments().size())

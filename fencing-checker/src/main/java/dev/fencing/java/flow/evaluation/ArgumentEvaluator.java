@@ -1,25 +1,25 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.calls.EpochRequirements;
-import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.ExternalEffects;
-import dev.fencing.code.library.JavaTime;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Clocks;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.ExternalEffects;
+import dev.fencing.java.libraries.JavaTime;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.calls.EpochRequirements;
+import dev.fencing.java.program.heuristics.MessageNames;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.types.Clocks;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Evaluates the arguments of calls that no library model handles. */
-record Arguments(MethodState body, ExpressionEvaluator evaluator) {
+record ArgumentEvaluator(MethodState body, ExpressionEvaluator evaluator) {
 
     /**
      * How a callee uses a string parameter.

@@ -1,11 +1,11 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Variable;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

@@ -1,23 +1,23 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Indexes;
-import dev.fencing.code.value.Lattice;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Indexes;
+import dev.fencing.java.values.Lattice;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Variable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /** Evaluates assignments to variables, fields and array elements. */
-record Assignments(MethodState body, ExpressionEvaluator evaluator) {
+record AssignmentEvaluator(MethodState body, ExpressionEvaluator evaluator) {
 
     private static final int MAX_TRACKED_ELEMENTS = 256;
 

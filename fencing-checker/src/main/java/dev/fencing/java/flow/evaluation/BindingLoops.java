@@ -1,11 +1,11 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.Value;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Optional;
 

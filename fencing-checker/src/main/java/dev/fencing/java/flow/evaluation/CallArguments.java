@@ -1,23 +1,23 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.jdk.WrapperArguments;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.types.LambdaParameters;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.models.jdk.WrapperArguments;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.heuristics.MessageNames;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.types.LambdaParameters;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -131,14 +131,14 @@ final class CallArguments {
     }
 
     private void evaluate(int index, Optional<Value> receiver, List<Operation> operations) {
-        Arguments.ParameterUse how = use(index);
+        ArgumentEvaluator.ParameterUse how = use(index);
         int before = body.uses().size();
         Expression argument = call.arguments().get(index);
         Optional<Value> first = receiver.flatMap(each -> Sequences.element(each, call.span()))
                 .filter(any -> Callbacks.flow(call.name()) != Callbacks.Flow.AGGREGATE)
                 .or(() -> bound(argument));
         boundByCallback |= first.filter(Value.Prepared.class::isInstance).isPresent();
-        Value value = new Arguments(body, evaluator).read(argument, how, first);
+        Value value = new ArgumentEvaluator(body, evaluator).read(argument, how, first);
         if (value instanceof Value.Building built
                 && (counts() || (callee.isEmpty() && Set.of("update", "delete").contains(call.name())))) {
             built.statements().forEach(each -> body.execute(call, evaluator.use(each), Operation.Outcome.COUNT));
@@ -169,12 +169,12 @@ final class CallArguments {
         });
     }
 
-    private Arguments.ParameterUse use(int index) {
+    private ArgumentEvaluator.ParameterUse use(int index) {
         Optional<Parameter> parameter = callee.flatMap(known -> body.module().parameter(known, index));
-        return new Arguments.ParameterUse(
+        return new ArgumentEvaluator.ParameterUse(
                 callee.filter(known -> runs(known, index)).isPresent(),
                 parameter.map(Parameter::name).filter(SqlValues::isSqlName).isPresent(),
-                (isMessage(call) || (index == 1 && isKeyed(call)) || Arguments.isMessage(parameter))
+                (isMessage(call) || (index == 1 && isKeyed(call)) || ArgumentEvaluator.isMessage(parameter))
                         && callee.filter(known -> StringTemplates.of(body.module(), known)
                                         .executed()
                                         .contains(index))

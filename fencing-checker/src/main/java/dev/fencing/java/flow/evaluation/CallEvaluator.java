@@ -1,17 +1,17 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.heuristics.MessageLists;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.effects.SentRequests;
-import dev.fencing.code.models.jdk.StringModel;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Value;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.models.effects.SentRequests;
+import dev.fencing.java.flow.models.jdk.StringModel;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.heuristics.MessageLists;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Optional;
 

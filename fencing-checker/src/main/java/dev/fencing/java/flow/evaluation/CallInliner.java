@@ -1,27 +1,27 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.models.jdk.ValueListModel;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.state.Receiver;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.Callees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Mutable;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Wrapper;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.models.jdk.ValueListModel;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.flow.state.Receiver;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.CalleeResolver;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Mutable;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Wrapper;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -93,7 +93,7 @@ final class CallInliner {
             return Optional.of(Value.claim());
         }
         boolean text = TEXTS.contains(callee.result());
-        Member target = Callees.withBody(body.module(), callee).orElse(null);
+        Member target = CalleeResolver.withBody(body.module(), callee).orElse(null);
         boolean checkedHere = target != null && Permissions.of(body.module()).isCheckedAtCallers(target);
         boolean mutates = object.filter(each -> each.entries().hasClaim()).isPresent()
                 || (VirtualCalls.isOnThis(call) && body.receiver().fields().isPresent())
@@ -152,7 +152,8 @@ final class CallInliner {
         Optional<Span> instead = reportsThere ? Optional.empty() : Optional.of(call.span());
         Receiver receiver = VirtualCalls.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty(), object);
         Optional<Value> joined = new VirtualCalls(body, evaluator).join(call, callee, receiver, given, () -> {
-            EvaluatedBody invocation = new Invocations(body, evaluator, receiver).evaluate(target, given, instead);
+            EvaluatedBody invocation =
+                    new InvocationEvaluator(body, evaluator, receiver).evaluate(target, given, instead);
             body.inlined().put(call, invocation.body());
             return invocation.result();
         });
@@ -168,7 +169,7 @@ final class CallInliner {
             return Optional.of(result);
         }
         if ((result instanceof Value.Building || result instanceof Value.Wrapped)
-                && Invocations.leavesStatementToCallers(body.module(), target)) {
+                && InvocationEvaluator.leavesStatementToCallers(body.module(), target)) {
             if (result instanceof Value.Building begun) {
                 begun.statements().forEach(each -> each.returnTo(call.span()));
             }

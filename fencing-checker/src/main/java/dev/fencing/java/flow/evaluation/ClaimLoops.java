@@ -1,14 +1,14 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -1,15 +1,13 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.EpochFields;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +24,7 @@ public final class ClaimTypes {
     private final ProgramIndex module;
     private final Map<String, Count> counts = new HashMap<>();
 
-    ClaimTypes(ProgramIndex module) {
+    public ClaimTypes(ProgramIndex module) {
         this.module = module;
     }
 

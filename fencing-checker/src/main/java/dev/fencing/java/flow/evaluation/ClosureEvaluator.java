@@ -1,29 +1,29 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.spi.Closures;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.WrittenType;
-import dev.fencing.code.types.LambdaParameters;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Lattice;
-import dev.fencing.code.value.Mutable;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
-import dev.fencing.text.Expansion;
+import dev.fencing.java.flow.models.spi.Closures;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.LambdaParameters;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.WrittenType;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Lattice;
+import dev.fencing.java.values.Mutable;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Variable;
+import dev.fencing.java.values.strings.Expansion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -177,9 +177,9 @@ final class ClosureEvaluator implements Closures {
         Stream<String> parents = body.syntax().container(type).orElse(null) instanceof Expression.New made
                 ? Stream.of(made.type())
                 : type.supertypes().stream().map(WrittenType::name);
-        Methods methods = body.methods();
+        MethodLookup methods = body.methods();
         int count = method.parameters().size();
-        return Methods.first(
+        return MethodLookup.first(
                 parents.flatMap(each -> methods.method(body.qualified(each), method.name(), count).stream())
                         .toList());
     }

@@ -1,15 +1,15 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.effects.SentRequests;
-import dev.fencing.code.models.jdk.WrapperArguments;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Value;
+import dev.fencing.java.flow.models.effects.SentRequests;
+import dev.fencing.java.flow.models.jdk.WrapperArguments;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.heuristics.MessageNames;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +30,7 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
         }
         boolean free =
                 body.module().isThrown(created) || operations.stream().anyMatch(Operation.Logs.class::isInstance);
-        Arguments arguments = new Arguments(body, evaluator);
+        ArgumentEvaluator arguments = new ArgumentEvaluator(body, evaluator);
         List<String> names = new TrackedBeans(body, evaluator).parameterNames(made, constructor);
         WrapperArguments passed = new WrapperArguments(body, evaluator, made.arguments());
         List<Value> values = passed.values();
@@ -45,8 +45,8 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
 
                 boolean message =
                         MessageNames.isOne(made.type()) || (i < names.size() && MessageNames.isOne(names.get(i)));
-                Value value =
-                        arguments.read(argument, new Arguments.ParameterUse(false, false, message), Optional.empty());
+                Value value = arguments.read(
+                        argument, new ArgumentEvaluator.ParameterUse(false, false, message), Optional.empty());
                 passed.add(value, before);
             }
         }

@@ -1,16 +1,16 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

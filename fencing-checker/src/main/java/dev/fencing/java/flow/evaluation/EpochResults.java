@@ -1,22 +1,22 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.SqlAnnotations;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Receiver;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.ClaimCallers;
-import dev.fencing.code.types.Lambdas;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Receiver;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.SqlAnnotations;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.program.types.MethodsLeadingToClaims;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +42,7 @@ public record EpochResults(ProgramIndex module) {
 
     /** Whether a method only hands on what a claim has returned. */
     public boolean returnsClaim(Callee callee) {
-        return ClaimCallers.of(module).has(callee.name())
+        return MethodsLeadingToClaims.of(module).has(callee.name())
                 && callee.parameterTypes().stream().noneMatch(new EpochObjects(module)::carries)
                 && callee.epochs().isEmpty()
                 && !callee.isVoid()

@@ -1,28 +1,28 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.heuristics.MessageLists;
-import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.library.Operation.Verb;
-import dev.fencing.code.models.Models;
-import dev.fencing.code.models.jdk.StringListModel;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.spi.Evaluator;
-import dev.fencing.code.spi.LibraryModel;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.BuiltStatement;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.models.Models;
+import dev.fencing.java.flow.models.jdk.StringListModel;
+import dev.fencing.java.flow.models.spi.Evaluator;
+import dev.fencing.java.flow.models.spi.LibraryModel;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Operation.Verb;
+import dev.fencing.java.program.heuristics.MessageLists;
+import dev.fencing.java.program.heuristics.MessageNames;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.BuiltStatement;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Variable;
+import dev.fencing.java.values.strings.TextExpression;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +121,7 @@ public final class ExpressionEvaluator implements Evaluator {
         } else if (expression instanceof Expression.Reference reference) {
             return new MethodReferences(body, this).read(reference, Optional.empty());
         } else if (expression instanceof Expression.Assignment assignment) {
-            return new Assignments(body, this).read(assignment);
+            return new AssignmentEvaluator(body, this).read(assignment);
         } else if (expression instanceof Expression.Element element) {
             return operators.element(element);
         } else if (expression instanceof Expression.Cast cast) {
@@ -295,7 +295,7 @@ public final class ExpressionEvaluator implements Evaluator {
 
     @Override
     public void invoke(ProgramIndex.Known in, Method method, List<Value> arguments, Span call) {
-        new Invocations(body, this).evaluate(new Member(in, method), arguments, Optional.of(call));
+        new InvocationEvaluator(body, this).evaluate(new Member(in, method), arguments, Optional.of(call));
     }
 
     @Override

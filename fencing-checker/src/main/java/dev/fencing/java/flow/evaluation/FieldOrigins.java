@@ -1,17 +1,17 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.types.ClaimCallers;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Entries;
-import dev.fencing.code.value.Value;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.program.types.MethodsLeadingToClaims;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Entries;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,8 +61,8 @@ record FieldOrigins(MethodState body, EpochTypes types, EpochObjects objects) {
                                 && result.isClaim()
                                 && callee.filter(Callee::claims).isEmpty()
                                 && !body.types().hasType(call, Names::isToken)
-                                && callee.filter(known ->
-                                                ClaimCallers.of(body.module()).has(known.name()))
+                                && callee.filter(known -> MethodsLeadingToClaims.of(body.module())
+                                                .has(known.name()))
                                         .isEmpty()))
                 .or(() -> callee.filter(EpochFields.of(body.module())::returnsEpoch)
                         .map(any -> Value.claim()));

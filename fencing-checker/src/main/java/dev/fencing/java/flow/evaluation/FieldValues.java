@@ -1,30 +1,30 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Receiver;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Usages;
-import dev.fencing.code.value.Lattice;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Value.Fragment;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Receiver;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Lattice;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Value.Fragment;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
+import dev.fencing.java.values.strings.TextExpression.Constant;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
-import dev.fencing.text.TextExpression.Constant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -174,7 +174,7 @@ public final class FieldValues {
     Value constructed(Known type, List<Value> arguments, String field, boolean seeksNames) {
         List<Value> stored = new ArrayList<>();
         if (constructors(type).findAny().isEmpty() && !type.type().name().isEmpty()) {
-            int index = Methods.components(type.type(), arguments.size()).indexOf(field);
+            int index = MethodLookup.components(type.type(), arguments.size()).indexOf(field);
             if (index >= 0) {
                 boolean changed = type.type().initializers().stream()
                         .flatMap(block -> Trees.find(block, Expression.Assignment.class))

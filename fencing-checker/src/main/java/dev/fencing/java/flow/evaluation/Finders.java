@@ -1,21 +1,21 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.DatabaseCallers;
-import dev.fencing.code.types.Repositories;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.proof.claim.EpochQuery;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.MethodsLeadingToSql;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.sql.proof.claim.EpochQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,7 +31,7 @@ record Finders(MethodState body) {
                         || EpochTypes.of(module).isMapperMethod(callee.owner(), callee.name())
                         || module.methods().signature(callee).stream()
                                 .anyMatch(member -> new MapperInterfaces(module).isMapper(member.in())
-                                        || new DatabaseCallers(module).hasSql(member)));
+                                        || new MethodsLeadingToSql(module).hasSql(member)));
     }
 
     /**

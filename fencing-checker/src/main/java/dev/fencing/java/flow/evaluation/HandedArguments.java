@@ -1,11 +1,11 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Optional;
 

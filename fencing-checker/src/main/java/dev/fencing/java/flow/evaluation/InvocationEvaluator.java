@@ -1,31 +1,31 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.Evaluation;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.state.Receiver;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Lattice;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.Evaluation;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.flow.state.Receiver;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Lattice;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Evaluates a callee in the context of its arguments. Recursion over scalar arguments is iterated to a fixed point. */
-public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver receiver) {
+public record InvocationEvaluator(MethodState caller, ExpressionEvaluator evaluator, Receiver receiver) {
 
-    Invocations(MethodState caller, ExpressionEvaluator evaluator) {
+    InvocationEvaluator(MethodState caller, ExpressionEvaluator evaluator) {
         this(caller, evaluator, new Receiver(Optional.empty()));
     }
 

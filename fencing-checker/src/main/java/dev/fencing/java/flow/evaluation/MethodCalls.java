@@ -1,24 +1,24 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.heuristics.DecoratedTables;
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.jdk.ValueListModel;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Lattice;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Provenance;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.Formats;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.models.jdk.ValueListModel;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.heuristics.DecoratedTables;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Lattice;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.Formats;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -96,7 +96,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                 && !inliner.hasEvaluated()
                 && values.stream().anyMatch(Value.Keyed.class::isInstance)
                 && beans.receivesClaim(call.arguments(), values)) {
-            values.forEach(value -> Arguments.mayHoldClaim(value, call.span()));
+            values.forEach(value -> ArgumentEvaluator.mayHoldClaim(value, call.span()));
         }
         Value result = result(call, body.types().of(call), callee, values, inside);
         // Whatever is made of a list that holds the epoch may hold it too.
@@ -106,7 +106,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Records the epochs that a method, a generated setter or {@code super(...)} receives. */
     private void passEpochs(Expression.Call call, Optional<Callee> callee, List<Value> values) {
-        Arguments arguments = new Arguments(body, evaluator);
+        ArgumentEvaluator arguments = new ArgumentEvaluator(body, evaluator);
         callee.ifPresent(known -> arguments.passed(known, known.name(), call.arguments(), values));
         arguments.recordRequired(call, values::get);
         body.callees().constructor(call).ifPresent(known -> {

@@ -1,28 +1,28 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.StatefulMethods;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.jdbc.StatementModel;
-import dev.fencing.code.models.jdk.NamedParameterModel;
-import dev.fencing.code.models.jdk.StringModel;
-import dev.fencing.code.models.mybatis.InheritedWrites;
-import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.types.LambdaParameters;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Mutable;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Store;
-import dev.fencing.code.value.Value;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.models.jdbc.StatementModel;
+import dev.fencing.java.flow.models.jdk.NamedParameterModel;
+import dev.fencing.java.flow.models.jdk.StringModel;
+import dev.fencing.java.flow.models.mybatis.InheritedWrites;
+import dev.fencing.java.flow.models.orm.ImplicitWrites;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.StatefulMethods;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.types.LambdaParameters;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Mutable;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Store;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         Optional<String> owner = body.types().ofReceiver(reference.target());
         Optional<Callee> referenced = body.callees().of(reference);
         referenced.ifPresent(callee -> passEpochs(reference, callee, first));
-        referenced.ifPresent(callee -> new Arguments(body, evaluator)
+        referenced.ifPresent(callee -> new ArgumentEvaluator(body, evaluator)
                 .recordRequired(body.syntax().asCall(reference), index -> argument(reference, callee, index, first)));
         List<Operation> operations = body.callees().operations(reference);
         body.calls()
@@ -69,7 +69,11 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                         bound || body.types().of(input).isEmpty()
                                 ? call
                                 : new Expression.Call(
-                                        call.span(), Optional.of(input), call.name(), call.arguments(), Facts.NONE),
+                                        call.span(),
+                                        Optional.of(input),
+                                        call.name(),
+                                        call.arguments(),
+                                        CompilerFacts.NONE),
                         operations);
         if (new InheritedWrites(body.module()).isCalled(body, call)) {
             new ImplicitWrites(body, evaluator).own(call);
@@ -189,7 +193,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                 shape.receiver(),
                 shape.name(),
                 Collections.nCopies(callee.parameters(), shape.arguments().get(0)),
-                Facts.NONE);
+                CompilerFacts.NONE);
         List<Value> arguments = IntStream.range(0, callee.parameters())
                 .mapToObj(i -> first.filter(value ->
                                 i == 0 && (value.isClaim() || !Mutable.in(value).isEmpty()))

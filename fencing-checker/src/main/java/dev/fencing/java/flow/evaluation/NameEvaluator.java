@@ -1,16 +1,16 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Provenance;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Variable;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.Optional;
 
 /** Evaluates variables, fields and constants. */

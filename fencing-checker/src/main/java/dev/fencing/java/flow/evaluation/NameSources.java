@@ -1,18 +1,18 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Value;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.Formats;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.Formats;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /**
  * Finds out what is known of a computed table name, from the constructors of the object that holds it, and from the
  * values that a template is given. It does so only in an evaluation that
- * {@linkplain dev.fencing.code.state.Evaluation#seeksNames seeks names}.
+ * {@linkplain dev.fencing.java.flow.state.Evaluation#seeksNames seeks names}.
  */
 record NameSources(MethodState body, ExpressionEvaluator evaluator) {
 

@@ -1,18 +1,18 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.ClaimCallers;
-import dev.fencing.code.types.FreshValues;
-import dev.fencing.code.value.Value;
-import dev.fencing.text.Expansion;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.FreshValues;
+import dev.fencing.java.program.types.MethodsLeadingToClaims;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Expansion;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ final class NewTickets {
     boolean isOne(MethodState body, Expression code, Value value) {
         Optional<Member> member = body.place().member();
         if (member.isEmpty()
-                || !ClaimCallers.of(module).has(member.get().method().name())) {
+                || !MethodsLeadingToClaims.of(module).has(member.get().method().name())) {
             return false;
         }
         BodySyntax syntax = body.syntax();
@@ -78,7 +78,7 @@ final class NewTickets {
         return passedToClaims.computeIfAbsent(
                 syntax,
                 any -> syntax.calls().stream()
-                        .filter(call -> ClaimCallers.of(module).has(call.name()))
+                        .filter(call -> MethodsLeadingToClaims.of(module).has(call.name()))
                         .flatMap(call -> call.arguments().stream())
                         .flatMap(syntax::ingredients)
                         // The ticket may wait in a list.

@@ -1,17 +1,17 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Lattice;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.Store;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Provenance;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Lattice;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.Store;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,7 +73,7 @@ record OperatorEvaluator(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     Value operation(Expression.Operation operation) {
-        Optional<Value> counted = new Assignments(body, evaluator).counted(operation);
+        Optional<Value> counted = new AssignmentEvaluator(body, evaluator).counted(operation);
         if (counted.isPresent()) {
             return counted.get();
         }
@@ -97,7 +97,8 @@ record OperatorEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             }
         }
         Trees.changedBy(operation)
-                .ifPresent(target -> new Assignments(body, evaluator).store(target, evaluator.opaque(operation)));
+                .ifPresent(
+                        target -> new AssignmentEvaluator(body, evaluator).store(target, evaluator.opaque(operation)));
         return evaluator.opaque(operation);
     }
 

@@ -1,12 +1,12 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Mutable;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Mutable;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Variable;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -1,18 +1,18 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.mapping.Converters;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.ClaimCallers;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.program.mapping.Converters;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.MethodsLeadingToClaims;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +42,7 @@ record ResultOrigins(
         StaticType type = resultType(call, callee);
         boolean mayBeEpoch = types.holdsEpoch(type.content().name())
                 && (!foreign.isEmpty()
-                        || ClaimCallers.of(body.module()).has(callee.name())
+                        || MethodsLeadingToClaims.of(body.module()).has(callee.name())
                         || IntStream.range(0, arguments.size()).anyMatch(i -> objects.carries(callee, i)));
         if (body.methods().namedBodies(callee).isEmpty()) {
             Optional<Known> owner = body.module().type(callee.owner());

@@ -1,18 +1,18 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.models.jdk.ValueListModel;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Entries;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.Store;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
+import dev.fencing.java.flow.models.jdk.ValueListModel;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Entries;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.Store;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Variable;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,22 +1,22 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Receiver;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.types.Callees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Receiver;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.types.CalleeResolver;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,7 +59,7 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
         Map<Callee, StringTemplates> cache =
                 module.shared(Cache.class, "", Cache::new).byMethod();
         if (cache.putIfAbsent(callee, NONE) == null) {
-            Callees.withBody(module, callee)
+            CalleeResolver.withBody(module, callee)
                     .filter(helper -> takesString(helper.method()))
                     .ifPresent(helper -> cache.put(
                             callee,

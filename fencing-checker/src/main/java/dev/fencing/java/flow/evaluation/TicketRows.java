@@ -1,24 +1,24 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.types.FreshValues;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.proof.claim.TicketQuery;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.program.types.FreshValues;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sql.proof.claim.TicketQuery;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +67,7 @@ record TicketRows(MethodState body, ExpressionEvaluator evaluator) {
         ParsedSql sql = body.module().sql().parse(texts.get(0).atUse());
         return EpochTypes.of(body.module()).tables().stream()
                 .flatMap(table -> TicketQuery.of(sql.tokens(), table).stream())
-                .filter(query -> use.bound(query.parameter(), query.ordinal(), Placeholders.in(sql))
+                .filter(query -> use.bound(query.parameter(), query.ordinal(), BindParameters.in(sql))
                         .filter(bound -> bound.source() instanceof Provenance.Claim)
                         .isPresent())
                 .map(TicketQuery::labels)

@@ -1,32 +1,32 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.models.jdk.NamedParameterModel;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.NullDefaults;
-import dev.fencing.code.spi.LibraryModel;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Receiver;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.Callees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Entries;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.models.jdk.NamedParameterModel;
+import dev.fencing.java.flow.models.spi.LibraryModel;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Receiver;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.types.CalleeResolver;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.NullDefaults;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Entries;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -88,7 +88,8 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
                 .flatMap(body.methods()::declaration)
                 .map(method -> method.parameters().stream().map(Parameter::name).toList())
                 .or(() -> declaration(made)
-                        .map(type -> Methods.components(type, made.arguments().size())))
+                        .map(type ->
+                                MethodLookup.components(type, made.arguments().size())))
                 .orElse(List.of());
     }
 
@@ -102,7 +103,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Evaluates a constructor that receives the epoch, because its parameter names do not prove what it stores. */
     boolean construct(Expression.Call call, Callee callee, Value.Bean object, List<Value> arguments) {
-        Member constructor = Callees.withBody(body.module(), callee).orElse(null);
+        Member constructor = CalleeResolver.withBody(body.module(), callee).orElse(null);
         if (constructor == null
                 || !(receivesClaim(call.arguments(), arguments)
                         || body.receiver().fields().isPresent()
@@ -124,7 +125,7 @@ record TrackedBeans(MethodState body, ExpressionEvaluator evaluator) {
                                         call.arguments().get(scalars.size()).span()))
                                 : each instanceof Value.Bean ? each : Value.unknown());
             }
-            new Invocations(body, evaluator, new Receiver(Optional.empty(), Optional.of(object)))
+            new InvocationEvaluator(body, evaluator, new Receiver(Optional.empty(), Optional.of(object)))
                     .evaluate(constructor, scalars, Optional.of(call.span()));
         }
         return true;

@@ -1,27 +1,27 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.cfg.Analysis;
-import dev.fencing.code.cfg.Edge.Kind;
-import dev.fencing.code.cfg.Instruction;
-import dev.fencing.code.cfg.Node;
-import dev.fencing.code.heuristics.MessageLists;
-import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.models.jdk.StringListModel;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Lattice;
-import dev.fencing.code.value.Memory;
-import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Store;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
-import dev.fencing.code.value.Widening;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.models.jdk.StringListModel;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.heuristics.MessageLists;
+import dev.fencing.java.program.heuristics.MessageNames;
+import dev.fencing.java.syntax.cfg.DataflowAnalysis;
+import dev.fencing.java.syntax.cfg.Edge.Kind;
+import dev.fencing.java.syntax.cfg.Instruction;
+import dev.fencing.java.syntax.cfg.Node;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Lattice;
+import dev.fencing.java.values.Memory;
+import dev.fencing.java.values.Sequences;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Store;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Variable;
+import dev.fencing.java.values.Widening;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The transfer function of the value analysis, which tracks SQL strings, statements and epoch origins. */
-final class ValueFlow implements Analysis<Store> {
+final class ValueFlow implements DataflowAnalysis<Store> {
 
     private final MethodState body;
     private final ExpressionEvaluator evaluator;

@@ -1,19 +1,19 @@
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
-import dev.fencing.code.heuristics.SqlValues;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Receiver;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Callees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Value;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Receiver;
+import dev.fencing.java.program.heuristics.SqlValues;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.CalleeResolver;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +45,7 @@ record VirtualCalls(MethodState body, ExpressionEvaluator evaluator) {
     private Optional<Value> text(Member each, Span call) {
         List<Value> parameters = Collections.nCopies(each.method().parameters().size(), Value.unknown());
         String name = each.className() + "." + each.method().name();
-        return Optional.of(new Invocations(body, evaluator)
+        return Optional.of(new InvocationEvaluator(body, evaluator)
                         .evaluate(each, parameters, Optional.of(call))
                         .result())
                 .flatMap(Value.DeclaredText::textOf)
@@ -97,7 +97,7 @@ record VirtualCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
-        Callees.withBody(body.module(), callee).ifPresent(candidates::add);
+        CalleeResolver.withBody(body.module(), callee).ifPresent(candidates::add);
         return body.receiver()
                 .require()
                 .flatMap(type -> body.module().hierarchy(type).stream()
@@ -115,7 +115,7 @@ record VirtualCalls(MethodState body, ExpressionEvaluator evaluator) {
             receiver.fields().ifPresent(Value::share);
             return Value.unknown();
         }
-        return new Invocations(body, evaluator, receiver)
+        return new InvocationEvaluator(body, evaluator, receiver)
                 .evaluate(target, arguments, Optional.of(call.span()))
                 .result();
     }

@@ -1,5 +1,5 @@
 /** Computes the SQL strings, bindings and epoch origins of a member. */
 @NullMarked
-package dev.fencing.code.dataflow;
+package dev.fencing.java.flow.evaluation;
 
 import org.jspecify.annotations.NullMarked;

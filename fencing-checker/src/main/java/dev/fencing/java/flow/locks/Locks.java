@@ -1,11 +1,11 @@
-package dev.fencing.code.locks;
+package dev.fencing.java.flow.locks;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.table.RowLock;
+import dev.fencing.sql.tables.RowLock;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

@@ -1,18 +1,18 @@
-package dev.fencing.code.locks;
+package dev.fencing.java.flow.locks;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import dev.fencing.sql.BoundValue;
 import java.util.HashSet;
 import java.util.List;
@@ -140,8 +140,9 @@ final class ResultColumns {
         }
         if (value instanceof Expression.New created && part instanceof Component component) {
             int index = plainRecord(created.type())
-                    .map(type ->
-                            Methods.components(type, created.arguments().size()).indexOf(component.name()))
+                    .map(type -> MethodLookup.components(
+                                    type, created.arguments().size())
+                            .indexOf(component.name()))
                     .orElse(-1);
             return index < 0 ? Optional.empty() : of(created.arguments().get(index));
         }

@@ -1,23 +1,23 @@
-package dev.fencing.code.models;
+package dev.fencing.java.flow.models;
 
-import dev.fencing.code.models.builders.JooqQueryModel;
-import dev.fencing.code.models.builders.QueryBuilderModel;
-import dev.fencing.code.models.builders.RenderedSelectModel;
-import dev.fencing.code.models.jdbc.BatchWriterModel;
-import dev.fencing.code.models.jdbc.DeclaredStatementModel;
-import dev.fencing.code.models.jdbc.ScriptFileModel;
-import dev.fencing.code.models.jdbc.StatementModel;
-import dev.fencing.code.models.jdk.NamedParameterModel;
-import dev.fencing.code.models.jdk.StringCacheModel;
-import dev.fencing.code.models.jdk.StringListModel;
-import dev.fencing.code.models.jdk.StringModel;
-import dev.fencing.code.models.jdk.ValueListModel;
-import dev.fencing.code.models.mybatis.DynamicSqlModel;
-import dev.fencing.code.models.mybatis.SqlBuilderModel;
-import dev.fencing.code.models.mybatis.WrapperModel;
-import dev.fencing.code.spi.Evaluator;
-import dev.fencing.code.spi.LibraryModel;
-import dev.fencing.code.state.MethodState;
+import dev.fencing.java.flow.models.builders.JooqQueryModel;
+import dev.fencing.java.flow.models.builders.QueryBuilderModel;
+import dev.fencing.java.flow.models.builders.RenderedSelectModel;
+import dev.fencing.java.flow.models.jdbc.BatchWriterModel;
+import dev.fencing.java.flow.models.jdbc.DeclaredStatementModel;
+import dev.fencing.java.flow.models.jdbc.ScriptFileModel;
+import dev.fencing.java.flow.models.jdbc.StatementModel;
+import dev.fencing.java.flow.models.jdk.NamedParameterModel;
+import dev.fencing.java.flow.models.jdk.StringCacheModel;
+import dev.fencing.java.flow.models.jdk.StringListModel;
+import dev.fencing.java.flow.models.jdk.StringModel;
+import dev.fencing.java.flow.models.jdk.ValueListModel;
+import dev.fencing.java.flow.models.mybatis.DynamicSqlModel;
+import dev.fencing.java.flow.models.mybatis.SqlBuilderModel;
+import dev.fencing.java.flow.models.mybatis.WrapperModel;
+import dev.fencing.java.flow.models.spi.Evaluator;
+import dev.fencing.java.flow.models.spi.LibraryModel;
+import dev.fencing.java.flow.state.MethodState;
 import java.util.List;
 
 /** The library models, in the order in which they are asked. */

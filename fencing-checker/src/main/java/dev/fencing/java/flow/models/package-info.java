@@ -1,5 +1,5 @@
 /** Lists the library models. Each subpackage models one family of libraries. */
 @NullMarked
-package dev.fencing.code.models;
+package dev.fencing.java.flow.models;
 
 import org.jspecify.annotations.NullMarked;

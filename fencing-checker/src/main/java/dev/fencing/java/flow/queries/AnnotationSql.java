@@ -1,30 +1,30 @@
-package dev.fencing.code.queries;
+package dev.fencing.java.flow.queries;
 
-import dev.fencing.code.dataflow.ExpressionEvaluator;
-import dev.fencing.code.dataflow.FieldValues;
-import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.library.SqlAnnotations;
-import dev.fencing.code.library.SqlAnnotations.Runner;
-import dev.fencing.code.library.SqlAnnotations.SqlElement;
-import dev.fencing.code.models.jdbc.NamedQueries;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.evaluation.ExpressionEvaluator;
+import dev.fencing.java.flow.evaluation.FieldValues;
+import dev.fencing.java.flow.models.jdbc.NamedQueries;
+import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.libraries.Operation.Language;
+import dev.fencing.java.libraries.SqlAnnotations;
+import dev.fencing.java.libraries.SqlAnnotations.Runner;
+import dev.fencing.java.libraries.SqlAnnotations.SqlElement;
+import dev.fencing.java.program.heuristics.MessageNames;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +167,7 @@ public record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) 
             }
             parts.add(line);
         }
-        return evaluator.read(new Expression.Concatenation(array.span(), parts, Facts.NONE));
+        return evaluator.read(new Expression.Concatenation(array.span(), parts, CompilerFacts.NONE));
     }
 
     private EnclosingMember place() {

@@ -1,18 +1,18 @@
-package dev.fencing.code.queries;
+package dev.fencing.java.flow.queries;
 
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.mybatis.MapperScripts;
-import dev.fencing.code.models.orm.LockedQueries;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.java.flow.models.mybatis.MapperScripts;
+import dev.fencing.java.flow.models.orm.LockedQueries;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * The SQL of the methods that have it in an annotation or in a mapper file.
  *
- * @param unreliable see {@code Surroundings}
+ * @param unreliable see {@code ProjectInputs}
  */
 public record DeclaredSql(ProgramIndex module, Map<String, List<SqlSource>> mapperSql, Set<String> unreliable) {
 

@@ -1,8 +1,8 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
 import java.util.Set;
 
@@ -36,7 +36,7 @@ public interface CallFacts {
     boolean retries(Expression call, Span earlier);
 
     /** Returns what a callee with source code does with an argument. */
-    Optional<ParameterSummary> parameter(Expression call, int index, Fact argument);
+    Optional<ParameterSummary> parameter(Expression call, int index, RejectionFact argument);
 
     /** Returns how a library method treats its receiver and its callback. */
     Callbacks.Flow flow(Expression call);

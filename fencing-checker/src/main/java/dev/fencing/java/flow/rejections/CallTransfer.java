@@ -1,15 +1,15 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.code.library.CallbackUse;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Callbacks.Flow;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.models.async.AsyncOperators;
-import dev.fencing.code.results.Fact.Dependence;
-import dev.fencing.code.results.Rejection.Phase;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Exceptions;
+import dev.fencing.java.flow.models.async.AsyncOperators;
+import dev.fencing.java.flow.rejections.Rejection.Phase;
+import dev.fencing.java.flow.rejections.RejectionFact.Dependence;
+import dev.fencing.java.libraries.CallbackUse;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Callbacks.Flow;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,24 +29,24 @@ final class CallTransfer {
         this.evaluator = evaluator;
     }
 
-    Fact evaluate(Expression expression) {
+    RejectionFact evaluate(Expression expression) {
         if (expression instanceof Expression.Reference reference) {
-            return reference(reference, Fact.UNRELATED);
+            return reference(reference, RejectionFact.UNRELATED);
         }
         if (expression instanceof Expression.New created) {
             created.body().ifPresent(evaluator::localClass);
-            Fact contents = Fact.UNRELATED;
+            RejectionFact contents = RejectionFact.UNRELATED;
             for (int i = 0; i < created.arguments().size(); i++) {
                 contents = contents.combine(
-                        argument(created, i, created.arguments().get(i), Fact.UNRELATED));
+                        argument(created, i, created.arguments().get(i), RejectionFact.UNRELATED));
             }
             path.use(contents);
             return invoke(created, contents.with(""));
         }
         List<Expression.Call> chain = Trees.chain(expression);
-        Fact value = chain.isEmpty()
-                ? Fact.UNRELATED
-                : chain.get(0).receiver().map(evaluator::evaluate).orElse(Fact.UNRELATED);
+        RejectionFact value = chain.isEmpty()
+                ? RejectionFact.UNRELATED
+                : chain.get(0).receiver().map(evaluator::evaluate).orElse(RejectionFact.UNRELATED);
         for (Expression.Call call : chain) {
             value = invoke(call, call(call, value));
         }
@@ -54,19 +54,19 @@ final class CallTransfer {
     }
 
     /** Accounts for the callee's own writes and effects. */
-    private Fact invoke(Expression call, Fact result) {
+    private RejectionFact invoke(Expression call, RejectionFact result) {
         if (path.rejects && path.phase == Phase.BEFORE && call.span().equals(rejection.origin)) {
-            Optional<Fact> returned = calls.summary(call).result();
+            Optional<RejectionFact> returned = calls.summary(call).result();
             rejection.reached = true;
-            if (returned.filter(Fact.EXECUTED::equals).isPresent()) {
+            if (returned.filter(RejectionFact.EXECUTED::equals).isPresent()) {
                 path.advance(Phase.UNTESTED);
                 return path.mistaken(Mistake.FLAG);
             }
             path.advance(returned.isPresent() ? Phase.UNTESTED : Phase.NOTICED);
-            return rejection.partial ? Fact.SUM : returned.orElse(Fact.UNRELATED);
+            return rejection.partial ? RejectionFact.SUM : returned.orElse(RejectionFact.UNRELATED);
         }
         if (path.phase.isUntested() && (calls.hasEffect(call) || calls.sendsRequest(call))) {
-            path.set(RejectionFlow.EFFECT, Fact.UNRELATED);
+            path.set(RejectionFlow.EFFECT, RejectionFact.UNRELATED);
             path.advance(call.span().equals(rejection.origin) ? Phase.REPEATED : Phase.UNTESTED);
         }
         if (path.phase != Phase.NOTICED || path.ended || calls.logs(call) || surroundsWrite(call)) {
@@ -85,7 +85,7 @@ final class CallTransfer {
             rejection.continues = true;
             rejection.next = rejection.next.isEmpty() ? Trees.methodOf(call) : rejection.next;
         } else if (calls.checksClaim(call)) {
-            path.set(RejectionFlow.CHECKED, Fact.UNRELATED);
+            path.set(RejectionFlow.CHECKED, RejectionFact.UNRELATED);
         } else if (!path.reacting
                 && !path.cleansUp
                 && !path.variables.containsKey(RejectionFlow.CHECKED)
@@ -107,29 +107,29 @@ final class CallTransfer {
                 && calls.opensTransaction(call);
     }
 
-    private Fact call(Expression.Call call, Fact receiver) {
+    private RejectionFact call(Expression.Call call, RejectionFact receiver) {
         if (EmptyResults.creates(call)) {
-            return Fact.UNRELATED.with(Fact.NO_ROWS.constant());
+            return RejectionFact.UNRELATED.with(RejectionFact.NO_ROWS.constant());
         }
-        if (!receiver.equals(Fact.NO_ROWS)) {
+        if (!receiver.equals(RejectionFact.NO_ROWS)) {
             return apply(call, receiver.opaque());
         }
         EmptyResults rows = new EmptyResults(path);
         return rows.thrownBy(call)
                 .map(type -> fail(call, type))
                 .or(() -> rows.valueOf(call))
-                .orElseGet(() -> apply(call, Fact.OPAQUE));
+                .orElseGet(() -> apply(call, RejectionFact.OPAQUE));
     }
 
-    private Fact apply(Expression.Call call, Fact receiver) {
-        Flow flow = receiver.equals(Fact.COMPLETION) ? Flow.UNKNOWN : calls.flow(call);
+    private RejectionFact apply(Expression.Call call, RejectionFact receiver) {
+        Flow flow = receiver.equals(RejectionFact.COMPLETION) ? Flow.UNKNOWN : calls.flow(call);
         boolean matches = receiver.isCount() && call.name().matches("(any|all|none)Match");
         boolean passesElements = matches || (receiver.isResult() && flow != Flow.KEEP && flow != Flow.UNKNOWN);
-        Fact element = passesElements ? receiver : Fact.UNRELATED;
+        RejectionFact element = passesElements ? receiver : RejectionFact.UNRELATED;
         boolean untouched = path.phase == Phase.BEFORE;
-        Fact arguments = Fact.UNRELATED;
-        Fact summarized = Fact.UNRELATED;
-        Fact last = Fact.UNRELATED;
+        RejectionFact arguments = RejectionFact.UNRELATED;
+        RejectionFact summarized = RejectionFact.UNRELATED;
+        RejectionFact last = RejectionFact.UNRELATED;
         for (int i = 0; i < call.arguments().size(); i++) {
             last = argument(call, i, call.arguments().get(i), element);
             Optional<ParameterSummary> summary = last.isResult() ? calls.parameter(call, i, last) : Optional.empty();
@@ -140,37 +140,37 @@ final class CallTransfer {
             }
         }
         if (arguments.isResult() && KotlinLibrary.testsForException(call.name())) {
-            return Fact.UNRELATED;
+            return RejectionFact.UNRELATED;
         }
         // A callee with a body has taken the result through its summary, so only a library's assertion gets it here.
         if (Callbacks.asserts(call.name()) && arguments.truth().isPresent()) {
-            return arguments.equals(Fact.FALSE) ? fail(call, Exceptions.UNNAMED) : Fact.UNRELATED;
+            return arguments.equals(RejectionFact.FALSE) ? fail(call, Exceptions.UNNAMED) : RejectionFact.UNRELATED;
         }
         if (matches && last.truth().isPresent()) {
             // One element decides allMatch only by failing, and the other two only by matching.
-            return last.equals(Fact.FALSE) == call.name().equals("allMatch")
+            return last.equals(RejectionFact.FALSE) == call.name().equals("allMatch")
                     ? last.with(call.name().equals("anyMatch"))
-                    : Fact.ANY_APPLIED;
+                    : RejectionFact.ANY_APPLIED;
         }
         if (Callbacks.createsFailure(call.name()) && !calls.logs(call)) {
-            return Fact.FAILURE;
+            return RejectionFact.FAILURE;
         }
-        boolean fails =
-                arguments.equals(Fact.COMPLETION) || (last.equals(Fact.FAILURE) && receiver.equals(Fact.OPAQUE));
-        if (receiver.equals(Fact.COMPLETION) || (receiver.isResult() && fails)) {
+        boolean fails = arguments.equals(RejectionFact.COMPLETION)
+                || (last.equals(RejectionFact.FAILURE) && receiver.equals(RejectionFact.OPAQUE));
+        if (receiver.equals(RejectionFact.COMPLETION) || (receiver.isResult() && fails)) {
             path.use(receiver);
             rejection.retried |= AsyncOperators.retriesAnyFailure(call);
             rejection.continues |= rejection.retried;
-            return Fact.COMPLETION;
+            return RejectionFact.COMPLETION;
         }
         if (calls.logs(call) && flow != Flow.MAP) {
-            return arguments.isResult() ? path.mistaken(Mistake.LOGGED) : Fact.UNRELATED;
+            return arguments.isResult() ? path.mistaken(Mistake.LOGGED) : RejectionFact.UNRELATED;
         }
         if (call.name().equals("equals") && call.arguments().size() == 1) {
-            return Comparisons.compare(receiver, "==", last);
+            return ComparisonFolding.compare(receiver, "==", last);
         }
-        if (receiver.equals(Fact.REJECTED_OUTCOME) && call.name().equals("isApplied")) {
-            return Fact.FALSE;
+        if (receiver.equals(RejectionFact.REJECTED_OUTCOME) && call.name().equals("isApplied")) {
+            return RejectionFact.FALSE;
         }
         if (receiver.isResult() && call.name().equals("orThrow")) {
             return fail(call, Exceptions.FENCED_OUT);
@@ -186,7 +186,7 @@ final class CallTransfer {
                 && flow == Flow.STORE) {
             rejection.collected = true;
             rejection.recorded |= rejection.attempt.isEmpty() || !call.name().matches("add.*|append");
-            path.set(target, new Fact(Dependence.CONTROL, ""));
+            path.set(target, new RejectionFact(Dependence.CONTROL, ""));
         }
         if (receiver.dependence() == Dependence.CONTROL && !arguments.isResult()) {
             return receiver.with("");
@@ -195,9 +195,9 @@ final class CallTransfer {
             case KEEP -> receiver.combine(arguments);
             case SUM -> receiver.combine(arguments).summed();
             case AGGREGATE -> receiver.combine(arguments).with("");
-            case MAP -> receiver.equals(Fact.OPAQUE) ? receiver : arguments;
+            case MAP -> receiver.equals(RejectionFact.OPAQUE) ? receiver : arguments;
             case PEEK -> receiver;
-            case CONSUME -> Fact.UNRELATED;
+            case CONSUME -> RejectionFact.UNRELATED;
             case MEASURE -> receiver.isCount() ? path.mistaken(Mistake.LENGTH) : receiver.with("");
             case REPLACE -> arguments;
             case FILTER -> filter(call, receiver, arguments, untouched);
@@ -210,7 +210,8 @@ final class CallTransfer {
         };
     }
 
-    private Fact filter(Expression.Call call, Fact receiver, Fact predicate, boolean writesInPredicate) {
+    private RejectionFact filter(
+            Expression.Call call, RejectionFact receiver, RejectionFact predicate, boolean writesInPredicate) {
         if (!predicate.isResult()) {
             return receiver;
         }
@@ -220,10 +221,10 @@ final class CallTransfer {
         rejection.continues |= writesInPredicate
                 && calls.iterates(call)
                 && !calls.claimsPerIteration(call.arguments().get(0).span());
-        return Fact.OPAQUE;
+        return RejectionFact.OPAQUE;
     }
 
-    private Fact store(String container, Fact value) {
+    private RejectionFact store(String container, RejectionFact value) {
         if (!path.variables.containsKey(container)) {
             path.use(value);
         } else if (value.isResult()) {
@@ -232,12 +233,12 @@ final class CallTransfer {
         return value.with("");
     }
 
-    private Fact fail(Expression call, String exception) {
+    private RejectionFact fail(Expression call, String exception) {
         return apply(call, new ParameterSummary(true, false, RejectionSummary.throwing(Set.of(exception))));
     }
 
-    private Fact apply(Expression call, ParameterSummary summary) {
-        path.use(summary.uses() ? Fact.OPAQUE : Fact.UNRELATED);
+    private RejectionFact apply(Expression call, ParameterSummary summary) {
+        path.use(summary.uses() ? RejectionFact.OPAQUE : RejectionFact.UNRELATED);
         path.ended |= !summary.returns();
         summary.effect().thrown().forEach(type -> rejection.thrown.add(new Rejection.Thrown(call.span(), type)));
         if (summary.effect().hides()) {
@@ -245,11 +246,11 @@ final class CallTransfer {
         } else if (summary.uses() && summary.effect().result().isEmpty()) {
             path.advance(Phase.HANDLED);
         }
-        return summary.effect().result().orElse(Fact.UNRELATED);
+        return summary.effect().result().orElse(RejectionFact.UNRELATED);
     }
 
-    private Fact argument(Expression call, int index, Expression argument, Fact element) {
-        Fact result;
+    private RejectionFact argument(Expression call, int index, Expression argument, RejectionFact element) {
+        RejectionFact result;
         if (argument instanceof Expression.Lambda lambda) {
             result = evaluator.lambda(lambda, element, calls.iterates(call));
             if (evaluator.hidRejection()
@@ -268,18 +269,18 @@ final class CallTransfer {
             }
             return evaluator.evaluate(argument);
         }
-        return calls.discardsCallbackResult(call, index) ? Fact.UNRELATED : result;
+        return calls.discardsCallbackResult(call, index) ? RejectionFact.UNRELATED : result;
     }
 
-    private Fact reference(Expression.Reference reference, Fact element) {
+    private RejectionFact reference(Expression.Reference reference, RejectionFact element) {
         path.use(evaluator.evaluate(reference.target()));
-        Fact result = Fact.UNRELATED;
+        RejectionFact result = RejectionFact.UNRELATED;
         if (element.isResult() && !calls.logs(reference)) {
             result = Set.of(Flow.KEEP, Flow.SUM).contains(calls.flow(reference))
                     ? element
                     : apply(reference, calls.parameter(reference, 0, element).orElse(ParameterSummary.UNKNOWN));
         }
         result = invoke(reference, result);
-        return reference.givesNothing().orElse(false) ? Fact.UNRELATED : result;
+        return reference.givesNothing().orElse(false) ? RejectionFact.UNRELATED : result;
     }
 }

@@ -1,26 +1,26 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.types.Constants;
-import dev.fencing.code.types.Exceptions;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.types.Constants;
+import dev.fencing.java.program.types.Exceptions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Constant folding of comparisons and type tests. */
-final class Comparisons {
+final class ComparisonFolding {
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,9}");
     private static final Map<String, String> MIRRORED =
             Map.of("<", ">", "<=", ">=", ">", "<", ">=", "<=", "==", "==", "!=", "!=");
 
-    private Comparisons() {}
+    private ComparisonFolding() {}
 
     static boolean isComparison(String operator) {
         return MIRRORED.containsKey(operator);
     }
 
-    static Fact compare(Fact left, String operator, Fact right) {
+    static RejectionFact compare(RejectionFact left, String operator, RejectionFact right) {
         if (right.dependence().compareTo(left.dependence()) > 0) {
             return compare(right, MIRRORED.getOrDefault(operator, operator), left);
         }
@@ -29,25 +29,27 @@ final class Comparisons {
                 || bound.filter(n -> n < 0 || (n == 0 && (operator.equals("<") || operator.equals(">="))))
                         .isPresent();
         if (left.isCount() && sameForEveryCount) {
-            return Fact.UNRELATED;
+            return RejectionFact.UNRELATED;
         }
-        if (left.equals(Fact.SUM)
+        if (left.equals(RejectionFact.SUM)
                 && bound.filter(n -> n == 0 || (n == 1 && operator.matches("<|>=")))
                         .isPresent()) {
-            return Fact.ANY_APPLIED;
+            return RejectionFact.ANY_APPLIED;
         }
         // A count that must equal a computed number falls short of it.
-        if (left.summed().equals(Fact.SUM) && right.equals(Fact.UNRELATED) && operator.matches("[!=]=")) {
+        if (left.summed().equals(RejectionFact.SUM)
+                && right.equals(RejectionFact.UNRELATED)
+                && operator.matches("[!=]=")) {
             return left.with(holds(-1, operator));
         }
-        if (left.constant().equals(Fact.POSITIVE)) {
-            return right.constant().equals("0") ? left.with(holds(1, operator)) : Fact.UNRELATED;
+        if (left.constant().equals(RejectionFact.POSITIVE)) {
+            return right.constant().equals("0") ? left.with(holds(1, operator)) : RejectionFact.UNRELATED;
         }
         Optional<Integer> value = number(left.constant());
         if (value.isPresent() && bound.isPresent()) {
             return left.with(holds(value.get().compareTo(bound.get()), operator));
         }
-        boolean comparable = left.dependence() != Fact.Dependence.NONE
+        boolean comparable = left.dependence() != RejectionFact.Dependence.NONE
                 && value.isEmpty()
                 && bound.isEmpty()
                 && !left.constant().isEmpty()
@@ -57,12 +59,12 @@ final class Comparisons {
         return comparable ? left.with(holds(left.constant().compareTo(right.constant()), operator)) : left.with("");
     }
 
-    static Fact instanceOf(Fact value, String type) {
+    static RejectionFact instanceOf(RejectionFact value, String type) {
         String name = Names.simple(type);
-        if (value.constant().startsWith(Fact.EXCEPTION)) {
-            return value.with(Exceptions.catches(name, value.constant().substring(Fact.EXCEPTION.length())));
+        if (value.constant().startsWith(RejectionFact.EXCEPTION)) {
+            return value.with(Exceptions.catches(name, value.constant().substring(RejectionFact.EXCEPTION.length())));
         }
-        return value.constant().equals(Fact.OUTCOME) ? value.with(name.equals("FencedOut")) : value.with("");
+        return value.constant().equals(RejectionFact.OUTCOME) ? value.with(name.equals("FencedOut")) : value.with("");
     }
 
     private static Optional<Integer> number(String constant) {

@@ -1,14 +1,14 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.code.cfg.Edge.Kind;
-import dev.fencing.code.cfg.Instruction;
-import dev.fencing.code.cfg.Node;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.results.Fact.Dependence;
-import dev.fencing.code.results.Rejection.Phase;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.flow.rejections.Rejection.Phase;
+import dev.fencing.java.flow.rejections.RejectionFact.Dependence;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.syntax.cfg.Edge.Kind;
+import dev.fencing.java.syntax.cfg.Instruction;
+import dev.fencing.java.syntax.cfg.Node;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -23,12 +23,12 @@ final class Decisions {
     private Decisions() {}
 
     /** Returns the edges that the path takes. */
-    static List<Kind> take(Node node, Fact condition, PathState path) {
+    static List<Kind> take(Node node, RejectionFact condition, PathState path) {
         Rejection rejection = path.rejection;
         boolean holds = condition.truth().orElse(true);
         Kind taken = holds ? Kind.TRUE : Kind.FALSE;
         if (condition.dependence() == Dependence.NONE) {
-            if (condition.equals(Fact.ANY_APPLIED)) {
+            if (condition.equals(RejectionFact.ANY_APPLIED)) {
                 path.mistaken(Mistake.COMBINED);
             }
             if (path.phase.isUntested() && condition.truth().isPresent()) {
@@ -92,7 +92,7 @@ final class Decisions {
     }
 
     /** A path may skip the test if the condition concerns a write: a null check, another count, a repeated guard. */
-    private static void unrelated(Node node, Fact condition, PathState path) {
+    private static void unrelated(Node node, RejectionFact condition, PathState path) {
         Rejection rejection = path.rejection;
         Instruction.Branch branch = node.instruction().test().orElse(null);
         if (branch == null) {
@@ -104,7 +104,7 @@ final class Decisions {
                 .toList();
         if (test.span().end() <= rejection.origin.start() && !path.mentionsResult(test)) {
             rejection.guards.add(names);
-        } else if (path.phase.isUntested() || condition.equals(Fact.ANY_APPLIED)) {
+        } else if (path.phase.isUntested() || condition.equals(RejectionFact.ANY_APPLIED)) {
             List<Set<Node>> sides = List.of(node.reachableBy(Kind.TRUE), node.reachableBy(Kind.FALSE));
             List<Optional<Statement.Loop>> loops = sides.stream()
                     .map(side -> repeatedLoop(side, rejection))
@@ -112,8 +112,8 @@ final class Decisions {
                     .toList();
             boolean drains = loops.size() > 1
                     && !loops.stream().flatMap(Optional::stream).allMatch(Decisions::visitsElements);
-            if (drains && condition.equals(Fact.ANY_APPLIED)) {
-                path.use(Fact.SUM);
+            if (drains && condition.equals(RejectionFact.ANY_APPLIED)) {
+                path.use(RejectionFact.SUM);
             } else if (sides.stream().noneMatch(side -> fails(node, side))
                     && (rejection.guards.contains(names)
                             || path.mentionsResult(test)

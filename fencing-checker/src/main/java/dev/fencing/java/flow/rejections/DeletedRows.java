@@ -1,7 +1,7 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
 
 /** Knows the conditions of one body that test whether the row of a write has been deleted. */

@@ -1,11 +1,11 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Exceptions;
+import dev.fencing.java.libraries.EmptyRows;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,18 +36,20 @@ record EmptyResults(PathState path) {
     }
 
     /** Returns the value of the call, if it follows from the absence of rows. */
-    Optional<Fact> valueOf(Expression.Call call) {
+    Optional<RejectionFact> valueOf(Expression.Call call) {
         return Optional.ofNullable(
                 switch (EmptyRows.answer(call.name())) {
                     // The callback of a filter or flatMap may test the result, which CallTransfer follows.
-                    case EMPTY -> EmptyRows.staysEmpty(call.name()) ? Fact.NO_ROWS : null;
-                    case TRUE -> Fact.OPAQUE.with(true);
-                    case FALSE -> call.name().equals("isPresent") ? Fact.FALSE : null;
-                    case ZERO -> Fact.ZERO_ROWS;
+                    case EMPTY -> EmptyRows.staysEmpty(call.name()) ? RejectionFact.NO_ROWS : null;
+                    case TRUE -> RejectionFact.OPAQUE.with(true);
+                    case FALSE -> call.name().equals("isPresent") ? RejectionFact.FALSE : null;
+                    case ZERO -> RejectionFact.ZERO_ROWS;
                     case ITS_ARGUMENT ->
-                        call.arguments().stream().anyMatch(each -> Trees.isLiteral(each, "null")) ? Fact.NULL : null;
+                        call.arguments().stream().anyMatch(each -> Trees.isLiteral(each, "null"))
+                                ? RejectionFact.NULL
+                                : null;
                     // A loop over the rows expects that there may be none.
-                    case UNKNOWN -> call.name().equals("next") && !isLoopCondition(call) ? Fact.FALSE : null;
+                    case UNKNOWN -> call.name().equals("next") && !isLoopCondition(call) ? RejectionFact.FALSE : null;
                 });
     }
 

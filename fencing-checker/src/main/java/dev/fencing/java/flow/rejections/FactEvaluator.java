@@ -1,14 +1,14 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.results.Fact.Dependence;
-import dev.fencing.code.results.Rejection.Phase;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.java.flow.rejections.Rejection.Phase;
+import dev.fencing.java.flow.rejections.RejectionFact.Dependence;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,27 +35,27 @@ final class FactEvaluator {
         this.rejection = path.rejection;
     }
 
-    Fact evaluateAs(String type, Expression expression) {
-        Fact value = evaluate(expression);
-        return Callbacks.returnsNothing(type) ? Fact.UNRELATED : value;
+    RejectionFact evaluateAs(String type, Expression expression) {
+        RejectionFact value = evaluate(expression);
+        return Callbacks.returnsNothing(type) ? RejectionFact.UNRELATED : value;
     }
 
-    Fact evaluate(Expression expression) {
+    RejectionFact evaluate(Expression expression) {
         if (expression instanceof Expression.Value literal) {
-            return Fact.UNRELATED.with(literal.asWritten().replaceFirst("(?<=\\d)[lL]$", ""));
+            return RejectionFact.UNRELATED.with(literal.asWritten().replaceFirst("(?<=\\d)[lL]$", ""));
         } else if (expression instanceof Expression.Name name) {
             return variable(name.name());
         } else if (expression instanceof Expression.Select select) {
-            Fact target = evaluate(select.target());
+            RejectionFact target = evaluate(select.target());
             if (target.isCount() && select.name().equals("length")) {
                 return path.mistaken(Mistake.LENGTH);
             }
-            return target.isResult() ? Fact.OPAQUE : variable(select.name());
+            return target.isResult() ? RejectionFact.OPAQUE : variable(select.name());
         } else if (expression instanceof Expression.Cast cast) {
             return evaluateAs(cast.type(), cast.value());
         } else if (expression instanceof Expression.Element element) {
             path.use(evaluate(element.index()));
-            Fact array = evaluate(element.array());
+            RejectionFact array = evaluate(element.array());
             return array.isCount() && readsOneElement(element) ? path.mistaken(Mistake.ONE_ELEMENT) : array;
         } else if (expression instanceof Expression.Array array) {
             return combine(array.elements());
@@ -70,7 +70,7 @@ final class FactEvaluator {
         } else if (expression instanceof Expression.Switch choice) {
             return nested(choice.span(), () -> ControlFlowGraph.of(choice), Map.of(), false);
         } else if (expression instanceof Expression.Lambda lambda) {
-            return lambda(lambda, Fact.UNRELATED, false);
+            return lambda(lambda, RejectionFact.UNRELATED, false);
         }
         return new CallTransfer(path, this).evaluate(expression);
     }
@@ -91,24 +91,24 @@ final class FactEvaluator {
                         == 1;
     }
 
-    private Fact variable(String name) {
+    private RejectionFact variable(String name) {
         if (path.variables.containsKey(name) || !CONSTANT_NAME.matcher(name).matches()) {
             return path.get(name);
         }
-        return Fact.UNRELATED.with(CONSTANTS.getOrDefault(name, name));
+        return RejectionFact.UNRELATED.with(CONSTANTS.getOrDefault(name, name));
     }
 
-    private Fact combine(List<Expression> parts) {
-        return parts.stream().map(this::evaluate).reduce(Fact.UNRELATED, Fact::combine);
+    private RejectionFact combine(List<Expression> parts) {
+        return parts.stream().map(this::evaluate).reduce(RejectionFact.UNRELATED, RejectionFact::combine);
     }
 
-    Fact matches(Fact selector, List<Expression> labels) {
-        Fact result = selector.with(false);
+    RejectionFact matches(RejectionFact selector, List<Expression> labels) {
+        RejectionFact result = selector.with(false);
         for (Expression label : labels) {
-            Fact match = label instanceof Expression.TypePattern pattern
-                    ? Comparisons.instanceOf(selector, pattern.type().name())
-                    : Comparisons.compare(selector, "==", beside(selector, label, evaluate(label)));
-            if (match.truth().orElse(false) || (labels.size() == 1 && match.equals(Fact.ANY_APPLIED))) {
+            RejectionFact match = label instanceof Expression.TypePattern pattern
+                    ? ComparisonFolding.instanceOf(selector, pattern.type().name())
+                    : ComparisonFolding.compare(selector, "==", beside(selector, label, evaluate(label)));
+            if (match.truth().orElse(false) || (labels.size() == 1 && match.equals(RejectionFact.ANY_APPLIED))) {
                 return match;
             }
             result = result.join(match);
@@ -116,44 +116,46 @@ final class FactEvaluator {
         return result;
     }
 
-    private Fact operation(Expression.Operation operation) {
+    private RejectionFact operation(Expression.Operation operation) {
         List<Expression> operands = operation.operands();
         String operator = operation.operator();
         if (operator.equals("&&") || operator.equals("||")) {
             return shortCircuit(operands, operator.equals("||"));
         }
-        if (operands.size() == 2 && Comparisons.isComparison(operator)) {
-            Fact first = evaluate(operands.get(0));
-            Fact right = beside(first, operands.get(1), evaluate(operands.get(1)));
-            Fact left = beside(right, operands.get(0), first);
+        if (operands.size() == 2 && ComparisonFolding.isComparison(operator)) {
+            RejectionFact first = evaluate(operands.get(0));
+            RejectionFact right = beside(first, operands.get(1), evaluate(operands.get(1)));
+            RejectionFact left = beside(right, operands.get(0), first);
             if (path.phase == Phase.NOTICED
                     && operator.matches("[=!]=")
-                    && List.of(left, right).contains(Fact.ZERO_ROWS)
+                    && List.of(left, right).contains(RejectionFact.ZERO_ROWS)
                     && Stream.of(left, right).anyMatch(each -> each.constant().matches("-[1-9]"))) {
                 // By itself, "count != SUCCESS_NO_INFO" is no test. After "count != 1 &&", it is the rest of one.
-                return new Fact(Dependence.CONTROL, String.valueOf(operator.equals("!=")));
+                return new RejectionFact(Dependence.CONTROL, String.valueOf(operator.equals("!=")));
             }
-            Fact compared = Comparisons.compare(
-                    left.equals(Fact.NO_ROWS) ? Fact.OPAQUE : left,
+            RejectionFact compared = ComparisonFolding.compare(
+                    left.equals(RejectionFact.NO_ROWS) ? RejectionFact.OPAQUE : left,
                     operator,
-                    right.equals(Fact.NO_ROWS) ? Fact.OPAQUE : right);
-            return (left.isCount() || right.isCount()) && compared.equals(Fact.UNRELATED)
+                    right.equals(RejectionFact.NO_ROWS) ? RejectionFact.OPAQUE : right);
+            return (left.isCount() || right.isCount()) && compared.equals(RejectionFact.UNRELATED)
                     ? path.mistaken(Mistake.SAME_FOR_BOTH)
                     : compared;
         }
         if (operator.equals("instanceof")
                 && operands.get(operands.size() - 1) instanceof Expression.TypePattern pattern) {
-            return Comparisons.instanceOf(
+            return ComparisonFolding.instanceOf(
                     evaluate(operands.get(0)), pattern.type().name());
         }
         if (operands.size() != 1) {
             return combine(operands).with("");
         }
-        Fact value = evaluate(operands.get(0));
+        RejectionFact value = evaluate(operands.get(0));
         if (operator.contains("++") || operator.contains("--")) {
             boolean counts = path.reacting && operator.contains("++");
-            Fact changed = value.isResult() ? Fact.OPAQUE : Fact.UNRELATED;
-            path.set(PathState.nameOf(operands.get(0)), counts ? new Fact(Dependence.CONTROL, Fact.POSITIVE) : changed);
+            RejectionFact changed = value.isResult() ? RejectionFact.OPAQUE : RejectionFact.UNRELATED;
+            path.set(
+                    PathState.nameOf(operands.get(0)),
+                    counts ? new RejectionFact(Dependence.CONTROL, RejectionFact.POSITIVE) : changed);
             return changed;
         }
         if (operator.startsWith("-") && !value.constant().isEmpty()) {
@@ -163,8 +165,9 @@ final class FactEvaluator {
     }
 
     /** A constant has its value beside a count. Elsewhere its name decides, as that of a status code. */
-    private Fact beside(Fact other, Expression code, Fact value) {
-        boolean isCount = other.summed().equals(Fact.SUM) || other.constant().equals(Fact.POSITIVE);
+    private RejectionFact beside(RejectionFact other, Expression code, RejectionFact value) {
+        boolean isCount =
+                other.summed().equals(RejectionFact.SUM) || other.constant().equals(RejectionFact.POSITIVE);
         return isCount && value.dependence() == Dependence.NONE
                 ? rejection
                         .calls
@@ -175,10 +178,10 @@ final class FactEvaluator {
                 : value;
     }
 
-    private Fact shortCircuit(List<Expression> operands, boolean decisive) {
-        Fact result = Fact.UNRELATED.with(!decisive);
+    private RejectionFact shortCircuit(List<Expression> operands, boolean decisive) {
+        RejectionFact result = RejectionFact.UNRELATED.with(!decisive);
         for (int i = 0; i < operands.size(); i++) {
-            Fact operand = evaluate(operands.get(i));
+            RejectionFact operand = evaluate(operands.get(i));
             if (operand.isResult()
                     && operands.subList(i + 1, operands.size()).stream().anyMatch(FactEvaluator::hasSideEffects)) {
                 path.use(operand);
@@ -191,8 +194,8 @@ final class FactEvaluator {
         return result;
     }
 
-    private Fact conditional(Expression.Conditional conditional) {
-        Fact condition = evaluate(conditional.condition());
+    private RejectionFact conditional(Expression.Conditional conditional) {
+        RejectionFact condition = evaluate(conditional.condition());
         if (condition.dependence() == Dependence.NONE) {
             return evaluate(conditional.whenTrue()).combine(evaluate(conditional.whenFalse()));
         }
@@ -203,7 +206,7 @@ final class FactEvaluator {
         return condition
                 .truth()
                 .map(holds -> evaluate(holds ? conditional.whenTrue() : conditional.whenFalse()))
-                .orElse(Fact.UNRELATED)
+                .orElse(RejectionFact.UNRELATED)
                 .atLeast(condition.dependence());
     }
 
@@ -212,17 +215,18 @@ final class FactEvaluator {
                 .anyMatch(each -> each instanceof Expression.Call || each instanceof Expression.Assignment);
     }
 
-    private Fact assignment(Expression.Assignment assignment) {
+    private RejectionFact assignment(Expression.Assignment assignment) {
         String name = PathState.nameOf(assignment.target());
-        Fact value = evaluate(assignment.value());
-        Fact old = path.get(name);
+        RejectionFact value = evaluate(assignment.value());
+        RejectionFact old = path.get(name);
         if (assignment.operator().equals("+=")) {
             boolean sole = old.constant().equals("0")
                     && Trees.find(rejection.body, Statement.Loop.class)
                             .noneMatch(loop -> loop.span().contains(assignment.span()));
             value = sole ? value : value.combine(old).summed();
-        } else if (assignment.operator().equals("|=") && (value.equals(Fact.FALSE) || old.equals(Fact.ANY_APPLIED))) {
-            value = Fact.ANY_APPLIED;
+        } else if (assignment.operator().equals("|=")
+                && (value.equals(RejectionFact.FALSE) || old.equals(RejectionFact.ANY_APPLIED))) {
+            value = RejectionFact.ANY_APPLIED;
         } else if (!assignment.operator().equals("=")) {
             value = value.combine(old).with("");
         } else if (assignment.target() instanceof Expression.Element) {
@@ -243,12 +247,12 @@ final class FactEvaluator {
     }
 
     /** Evaluates a lambda whose parameters receive {@code argument}, and returns the fact of its result. */
-    Fact lambda(Expression.Lambda lambda, Fact argument, boolean repeated) {
-        Map<String, Fact> parameters = new HashMap<>();
+    RejectionFact lambda(Expression.Lambda lambda, RejectionFact argument, boolean repeated) {
+        Map<String, RejectionFact> parameters = new HashMap<>();
         lambda.parameters().forEach(each -> parameters.put(each.name(), argument));
         boolean loops = repeated && !path.phase.isUntested() && !rejection.calls.claimsPerIteration(lambda.span());
-        Fact result = nested(lambda.span(), graph(lambda.body(), loops), parameters, true);
-        return lambda.givesNothing().orElse(false) ? Fact.UNRELATED : result;
+        RejectionFact result = nested(lambda.span(), graph(lambda.body(), loops), parameters, true);
+        return lambda.givesNothing().orElse(false) ? RejectionFact.UNRELATED : result;
     }
 
     void localClass(TypeDeclaration type) {
@@ -260,16 +264,17 @@ final class FactEvaluator {
         return () -> rejection.graphs.computeIfAbsent(body, loops ? ControlFlowGraph::repeating : ControlFlowGraph::of);
     }
 
-    private Fact nested(Span span, Supplier<ControlFlowGraph> graph, Map<String, Fact> parameters, boolean callback) {
+    private RejectionFact nested(
+            Span span, Supplier<ControlFlowGraph> graph, Map<String, RejectionFact> parameters, boolean callback) {
         hidRejection = false;
         if (path.phase == Phase.BEFORE && !(path.rejects && span.contains(rejection.origin))) {
-            return Fact.UNRELATED;
+            return RejectionFact.UNRELATED;
         }
-        Map<String, Fact> entry = new HashMap<>(path.variables);
+        Map<String, RejectionFact> entry = new HashMap<>(path.variables);
         entry.putAll(parameters);
-        Fact outer = path.get(RejectionFlow.RESULT);
+        RejectionFact outer = path.get(RejectionFlow.RESULT);
         RejectionFlow flow = new RejectionFlow(rejection, graph.get(), true);
-        Map<Phase, Map<String, Fact>> exit =
+        Map<Phase, Map<String, RejectionFact>> exit =
                 flow.solve(path.reacting && !span.contains(rejection.origin) ? Phase.HANDLED : path.phase, entry);
         exit.values().stream().reduce(RejectionFlow::joinVariables).ifPresent(path.variables::putAll);
         hidRejection = exit.containsKey(Phase.NOTICED)
@@ -279,8 +284,8 @@ final class FactEvaluator {
         path.set(RejectionFlow.RESULT, outer);
         path.advance(exit.keySet().stream().anyMatch(Phase::isUntested) ? Phase.UNTESTED : Phase.EXCUSED);
         path.ended |= !callback && exit.isEmpty();
-        boolean fails = exit.isEmpty() && parameters.values().stream().anyMatch(Fact::isResult);
-        return flow.returned().orElse(fails ? Fact.COMPLETION : Fact.UNRELATED);
+        boolean fails = exit.isEmpty() && parameters.values().stream().anyMatch(RejectionFact::isResult);
+        return flow.returned().orElse(fails ? RejectionFact.COMPLETION : RejectionFact.UNRELATED);
     }
 
     /** Whether the last lambda noticed the rejection and returned as usual. */

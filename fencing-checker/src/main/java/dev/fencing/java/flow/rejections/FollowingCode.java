@@ -1,14 +1,14 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.cfg.Edge;
-import dev.fencing.code.cfg.Instruction;
-import dev.fencing.code.cfg.Node;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.cfg.Edge;
+import dev.fencing.java.syntax.cfg.Instruction;
+import dev.fencing.java.syntax.cfg.Node;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

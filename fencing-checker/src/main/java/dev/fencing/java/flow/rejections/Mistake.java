@@ -1,4 +1,4 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
 /** Why the result of a write counts as untested. Earlier constants explain more. */
 public enum Mistake {

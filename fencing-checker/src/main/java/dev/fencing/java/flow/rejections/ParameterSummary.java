@@ -1,4 +1,4 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
 /**
  * What a method does with the result of a rejected write that is passed to it.

@@ -1,8 +1,8 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.code.results.Rejection.Phase;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.flow.rejections.Rejection.Phase;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -10,7 +10,7 @@ import java.util.Map;
 final class PathState {
 
     final Rejection rejection;
-    final Map<String, Fact> variables;
+    final Map<String, RejectionFact> variables;
 
     /** Whether this path is the one on which the write is rejected. */
     final boolean rejects;
@@ -24,7 +24,8 @@ final class PathState {
     /** Whether the node is in a {@code finally} block. */
     boolean cleansUp;
 
-    PathState(Rejection rejection, Phase phase, Map<String, Fact> variables, boolean rejects, boolean reacting) {
+    PathState(
+            Rejection rejection, Phase phase, Map<String, RejectionFact> variables, boolean rejects, boolean reacting) {
         this.rejection = rejection;
         this.phase = phase;
         this.variables = new HashMap<>(variables);
@@ -32,16 +33,16 @@ final class PathState {
         this.reacting = reacting;
     }
 
-    Fact get(String name) {
-        return variables.getOrDefault(name, Fact.UNRELATED);
+    RejectionFact get(String name) {
+        return variables.getOrDefault(name, RejectionFact.UNRELATED);
     }
 
-    void set(String name, Fact value) {
+    void set(String name, RejectionFact value) {
         variables.put(name, value);
     }
 
     /** Records that the value is tested, or handed to code that may test it. */
-    void use(Fact value) {
+    void use(RejectionFact value) {
         if (value.isResult()) {
             rejection.usedOnSomePath = true;
             advance(Phase.EXCUSED);
@@ -49,9 +50,9 @@ final class PathState {
     }
 
     /** Records a use of the result that is no test, and returns its value. */
-    Fact mistaken(Mistake mistake) {
+    RejectionFact mistaken(Mistake mistake) {
         rejection.mistakes.add(mistake);
-        return Fact.UNRELATED;
+        return RejectionFact.UNRELATED;
     }
 
     boolean mentionsResult(Object code) {
@@ -62,7 +63,7 @@ final class PathState {
     /** Whether the code uses the result, or a variable that shows which branch the result selected. */
     boolean mentionsOutcome(Object code) {
         return Trees.find(code, Expression.Name.class)
-                .anyMatch(name -> get(name.name()).dependence() != Fact.Dependence.NONE);
+                .anyMatch(name -> get(name.name()).dependence() != RejectionFact.Dependence.NONE);
     }
 
     void advance(Phase next) {

@@ -1,4 +1,4 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
 import java.util.Optional;
 
@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param constant a literal, the name of an enum constant or one of the markers below; empty if unknown
  */
-public record Fact(Dependence dependence, String constant) {
+public record RejectionFact(Dependence dependence, String constant) {
 
     /** How a value depends on the result of the write, in lattice order. */
     public enum Dependence {
@@ -22,38 +22,38 @@ public record Fact(Dependence dependence, String constant) {
     static final String POSITIVE = "<positive>";
     static final String OUTCOME = "<outcome>";
     static final String EXCEPTION = "<exception>";
-    public static final Fact UNRELATED = new Fact(Dependence.NONE, "");
+    public static final RejectionFact UNRELATED = new RejectionFact(Dependence.NONE, "");
 
-    public static final Fact ZERO_ROWS = new Fact(Dependence.DATA, "0");
-    public static final Fact FALSE = new Fact(Dependence.DATA, "false");
-    public static final Fact REJECTED_OUTCOME = new Fact(Dependence.DATA, OUTCOME);
-    public static final Fact OPAQUE = new Fact(Dependence.DATA, "");
-    public static final Fact NULL = new Fact(Dependence.DATA, "null");
+    public static final RejectionFact ZERO_ROWS = new RejectionFact(Dependence.DATA, "0");
+    public static final RejectionFact FALSE = new RejectionFact(Dependence.DATA, "false");
+    public static final RejectionFact REJECTED_OUTCOME = new RejectionFact(Dependence.DATA, OUTCOME);
+    public static final RejectionFact OPAQUE = new RejectionFact(Dependence.DATA, "");
+    public static final RejectionFact NULL = new RejectionFact(Dependence.DATA, "null");
 
     /** An empty list, optional or result set, as {@code RETURNING} gives. */
-    public static final Fact NO_ROWS = new Fact(Dependence.DATA, "<no rows>");
+    public static final RejectionFact NO_ROWS = new RejectionFact(Dependence.DATA, "<no rows>");
 
     /** What {@code Statement.execute} returns, which is the same for an applied and a rejected write. */
-    public static final Fact EXECUTED = UNRELATED.with("<executed>");
+    public static final RejectionFact EXECUTED = UNRELATED.with("<executed>");
 
     /** A {@code Mono<Void>} or similar, which reports the rejection as a failure to whoever uses it. */
-    public static final Fact COMPLETION = new Fact(Dependence.DATA, "<completion>");
+    public static final RejectionFact COMPLETION = new RejectionFact(Dependence.DATA, "<completion>");
 
     /** A failed future or publisher. It becomes a {@link #COMPLETION} where the result selects it. */
-    static final Fact FAILURE = UNRELATED.with(COMPLETION.constant());
+    static final RejectionFact FAILURE = UNRELATED.with(COMPLETION.constant());
 
     /** A total that includes the counts of other writes, and so is only known to be less than expected. */
-    static final Fact SUM = new Fact(Dependence.DATA, "<sum>");
+    static final RejectionFact SUM = new RejectionFact(Dependence.DATA, "<sum>");
 
     /** Whether any of several writes was applied, which says nothing about the rejected one. */
-    static final Fact ANY_APPLIED = UNRELATED.with("<any>");
+    static final RejectionFact ANY_APPLIED = UNRELATED.with("<any>");
 
     /** Returns the fact for code that may wrap the value, after which it need no longer be empty or null. */
-    Fact opaque() {
+    RejectionFact opaque() {
         return constant.equals(NO_ROWS.constant) || equals(NULL) ? with("") : this;
     }
 
-    Fact summed() {
+    RejectionFact summed() {
         return equals(ZERO_ROWS) || equals(SUM) ? SUM : with("");
     }
 
@@ -76,19 +76,19 @@ public record Fact(Dependence dependence, String constant) {
                 : Optional.empty();
     }
 
-    Fact with(String value) {
-        return new Fact(dependence, value);
+    RejectionFact with(String value) {
+        return new RejectionFact(dependence, value);
     }
 
-    Fact with(boolean value) {
+    RejectionFact with(boolean value) {
         return with(String.valueOf(value));
     }
 
-    Fact atLeast(Dependence other) {
-        return other.compareTo(dependence) > 0 ? new Fact(other, constant) : this;
+    RejectionFact atLeast(Dependence other) {
+        return other.compareTo(dependence) > 0 ? new RejectionFact(other, constant) : this;
     }
 
-    Fact join(Fact other) {
+    RejectionFact join(RejectionFact other) {
         if (!equals(other) && summed().equals(SUM) && other.summed().equals(SUM)) {
             return SUM;
         }
@@ -96,7 +96,7 @@ public record Fact(Dependence dependence, String constant) {
     }
 
     /** Returns the fact of a container that holds both values. */
-    Fact combine(Fact other) {
+    RejectionFact combine(RejectionFact other) {
         if (dependence == other.dependence) {
             return isResult() ? join(other) : with("");
         }

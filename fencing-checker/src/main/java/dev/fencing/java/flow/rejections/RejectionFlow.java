@@ -1,19 +1,19 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.cfg.Analysis;
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.cfg.Edge.Kind;
-import dev.fencing.code.cfg.Instruction;
-import dev.fencing.code.cfg.Node;
-import dev.fencing.code.cfg.Solver;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.results.Fact.Dependence;
-import dev.fencing.code.results.Rejection.Phase;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.rejections.Rejection.Phase;
+import dev.fencing.java.flow.rejections.RejectionFact.Dependence;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.cfg.DataflowAnalysis;
+import dev.fencing.java.syntax.cfg.Edge.Kind;
+import dev.fencing.java.syntax.cfg.Instruction;
+import dev.fencing.java.syntax.cfg.Node;
+import dev.fencing.java.syntax.cfg.Solver;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Conditional constant propagation through one graph, under the assumption that one write is rejected. */
-final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
+final class RejectionFlow implements DataflowAnalysis<Map<Phase, Map<String, RejectionFact>>> {
 
     // Pseudo-variables: the path has caught an exception, has had an effect, or returns a value from a lambda.
     static final String CAUGHT = "<caught>";
@@ -43,7 +43,7 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     /** Whether only variables can hold the result, and no enclosing expression. */
     private boolean ownsResult;
 
-    private Optional<Fact> returned = Optional.empty();
+    private Optional<RejectionFact> returned = Optional.empty();
 
     RejectionFlow(Rejection rejection, ControlFlowGraph graph, boolean nested) {
         this.nested = nested;
@@ -52,8 +52,8 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     }
 
     /** Returns the variables at the exit, for each phase after the rejection that reaches it. */
-    Map<Phase, Map<String, Fact>> solve(Phase phase, Map<String, Fact> variables) {
-        Map<Phase, Map<String, Fact>> exit = new EnumMap<>(Phase.class);
+    Map<Phase, Map<String, RejectionFact>> solve(Phase phase, Map<String, RejectionFact> variables) {
+        Map<Phase, Map<String, RejectionFact>> exit = new EnumMap<>(Phase.class);
         ownsResult = !nested || phase == Phase.BEFORE;
         Solver.solve(graph, Map.of(phase, variables), this).ifPresent(exit::putAll);
         exit.remove(Phase.BEFORE);
@@ -64,27 +64,29 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     }
 
     /** Returns the result of the body if it depends on the rejection. */
-    Optional<Fact> returned() {
+    Optional<RejectionFact> returned() {
         return returned;
     }
 
     @Override
-    public Map<Phase, Map<String, Fact>> join(Map<Phase, Map<String, Fact>> one, Map<Phase, Map<String, Fact>> other) {
-        Map<Phase, Map<String, Fact>> joined = new EnumMap<>(one);
+    public Map<Phase, Map<String, RejectionFact>> join(
+            Map<Phase, Map<String, RejectionFact>> one, Map<Phase, Map<String, RejectionFact>> other) {
+        Map<Phase, Map<String, RejectionFact>> joined = new EnumMap<>(one);
         other.forEach((phase, variables) -> joined.merge(phase, variables, RejectionFlow::joinVariables));
         return joined;
     }
 
-    static Map<String, Fact> joinVariables(Map<String, Fact> one, Map<String, Fact> other) {
-        Map<String, Fact> joined = new HashMap<>(one);
+    static Map<String, RejectionFact> joinVariables(Map<String, RejectionFact> one, Map<String, RejectionFact> other) {
+        Map<String, RejectionFact> joined = new HashMap<>(one);
         other.forEach((name, fact) -> joined.merge(
                 name, fact, (a, b) -> a.carriesResult() == b.carriesResult() ? a.join(b) : a.carriesResult() ? a : b));
         return joined;
     }
 
     @Override
-    public Map<Kind, Map<Phase, Map<String, Fact>>> transfer(Node node, Map<Phase, Map<String, Fact>> before) {
-        Map<Kind, Map<Phase, Map<String, Fact>>> after = new EnumMap<>(Kind.class);
+    public Map<Kind, Map<Phase, Map<String, RejectionFact>>> transfer(
+            Node node, Map<Phase, Map<String, RejectionFact>> before) {
+        Map<Kind, Map<Phase, Map<String, RejectionFact>>> after = new EnumMap<>(Kind.class);
         before.forEach((phase, variables) -> {
             Budget.spend(30 + variables.size());
             if (phase.compareTo(Phase.NOTICED) < 0) {
@@ -100,7 +102,7 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
                     if (!path.ended) {
                         rejection.lostOnSomePath |= ownsResult
                                 && path.phase.isUntested()
-                                && path.variables.values().stream().noneMatch(Fact::carriesResult);
+                                && path.variables.values().stream().noneMatch(RejectionFact::carriesResult);
                         after.merge(kind, Map.of(path.phase, path.variables), this::join);
                     }
                 }
@@ -138,7 +140,7 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
             checkContinuationAfterCatch(node, execute.statement(), path);
             execute(execute.statement(), path, evaluator);
         } else if (instruction instanceof Instruction.Branch branch) {
-            Fact condition = evaluator.evaluate(branch.condition());
+            RejectionFact condition = evaluator.evaluate(branch.condition());
             Optional<Boolean> known = path.phase == Phase.NOTICED && condition.dependence() == Dependence.NONE
                     ? rejection.deletedRows.afterRefusal(rejection.origin, branch.condition())
                     : Optional.empty();
@@ -150,14 +152,14 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
         } else if (instruction instanceof Instruction.Match match) {
             match.variable().ifPresent(each -> path.set(each.name(), path.get(SELECTOR)));
             if (match.isTotal()
-                    || (match.variable().isPresent() && path.get(SELECTOR).equals(Fact.ZERO_ROWS))) {
+                    || (match.variable().isPresent() && path.get(SELECTOR).equals(RejectionFact.ZERO_ROWS))) {
                 // The pattern only names the value, which its guard may test.
                 return List.of(Kind.TRUE);
             }
             return Decisions.take(node, evaluator.matches(path.get(SELECTOR), match.labels()), path);
         } else if (instruction instanceof Instruction.EnterLoop enter
                 && enter.loop().over().isPresent()) {
-            Fact elements = evaluator.evaluate(enter.loop().over().get());
+            RejectionFact elements = evaluator.evaluate(enter.loop().over().get());
             if (elements.dependence() != Dependence.NONE && !elements.isCount()) {
                 // The number of iterations may itself depend on the write.
                 path.use(elements);
@@ -175,9 +177,11 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
                 && path.rejects
                 && handler.clause().span().equals(rejection.origin)) {
             path.advance(Phase.NOTICED);
-            path.set(handler.clause().name(), new Fact(Dependence.CONTROL, Fact.EXCEPTION + rejection.exception));
+            path.set(
+                    handler.clause().name(),
+                    new RejectionFact(Dependence.CONTROL, RejectionFact.EXCEPTION + rejection.exception));
         } else if (instruction instanceof Instruction.Catch) {
-            path.set(CAUGHT, Fact.UNRELATED);
+            path.set(CAUGHT, RejectionFact.UNRELATED);
         }
         return List.of(Kind.NORMAL);
     }
@@ -212,19 +216,20 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
 
     private void execute(Statement statement, PathState path, FactEvaluator evaluator) {
         if (statement instanceof Statement.Local local) {
-            Optional<Fact> initial = local.initializer().map(value -> evaluator.evaluateAs(local.type(), value));
-            path.set(local.name(), initial.orElse(Fact.UNRELATED));
+            Optional<RejectionFact> initial =
+                    local.initializer().map(value -> evaluator.evaluateAs(local.type(), value));
+            path.set(local.name(), initial.orElse(RejectionFact.UNRELATED));
         } else if (statement instanceof Statement.Run run) {
-            Fact value = evaluator.evaluate(run.expression());
+            RejectionFact value = evaluator.evaluate(run.expression());
             // The syntax tree keeps only the condition of an assert, so the statement starts before its expression.
             if (value.isResult() && run.span().start() < run.expression().span().start()) {
                 path.mistaken(Mistake.ASSERTED);
             }
         } else if (statement instanceof Statement.Return result) {
             result.value().ifPresent(value -> {
-                Fact fact = evaluator.evaluate(value);
+                RejectionFact fact = evaluator.evaluate(value);
                 boolean function = Trees.isFunction(value);
-                returns(function && rejection.calls.returnsVoidFunction() ? Fact.UNRELATED : fact, path);
+                returns(function && rejection.calls.returnsVoidFunction() ? RejectionFact.UNRELATED : fact, path);
             });
             if (path.phase.isUntested() && ownsResult && givesUp(result) && !path.variables.containsKey(EFFECT)) {
                 path.advance(Phase.EXCUSED);
@@ -241,20 +246,21 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
             if (path.reacting) {
                 String type = thrown.value() instanceof Expression.New created
                         ? Names.simple(created.type())
-                        : value.replace(Fact.EXCEPTION, "");
+                        : value.replace(RejectionFact.EXCEPTION, "");
                 rejection.thrown.add(new Rejection.Thrown(statement.span(), type));
             }
         }
     }
 
-    private void returns(Fact value, PathState path) {
+    private void returns(RejectionFact value, PathState path) {
         if (!path.ended
                 && (value.dependence() != Dependence.NONE
                         || (value.carriesResult() && rejection.calls.hasCallers())
                         || path.reacting)) {
             // A total of counts that were each tested hides no rejection.
-            boolean tested = value.equals(Fact.SUM) && path.phase.compareTo(Phase.EXCUSED) > 0;
-            Fact result = tested ? Fact.OPAQUE : value.carriesResult() ? value : value.atLeast(Dependence.DATA);
+            boolean tested = value.equals(RejectionFact.SUM) && path.phase.compareTo(Phase.EXCUSED) > 0;
+            RejectionFact result =
+                    tested ? RejectionFact.OPAQUE : value.carriesResult() ? value : value.atLeast(Dependence.DATA);
             path.set(RESULT, result);
             path.advance(nested ? path.phase : Phase.EXCUSED);
             returned = Optional.of(returned.map(result::join).orElse(result));

@@ -1,4 +1,4 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
 import java.util.Optional;
 import java.util.Set;
@@ -12,11 +12,11 @@ import java.util.stream.Stream;
  * @param hides whether the method notices the rejection and returns as usual
  * @param thrown the simple names of the exceptions that report the rejection
  */
-public record RejectionSummary(Optional<Fact> result, boolean hides, Set<String> thrown) {
+public record RejectionSummary(Optional<RejectionFact> result, boolean hides, Set<String> thrown) {
 
     public static final RejectionSummary NONE = new RejectionSummary(Optional.empty(), false, Set.of());
 
-    public static RejectionSummary returning(Fact result) {
+    public static RejectionSummary returning(RejectionFact result) {
         return new RejectionSummary(Optional.of(result), false, Set.of());
     }
 
@@ -26,7 +26,7 @@ public record RejectionSummary(Optional<Fact> result, boolean hides, Set<String>
 
     public RejectionSummary join(RejectionSummary other) {
         return new RejectionSummary(
-                Stream.concat(result.stream(), other.result.stream()).reduce(Fact::join),
+                Stream.concat(result.stream(), other.result.stream()).reduce(RejectionFact::join),
                 hides || other.hides,
                 Stream.concat(thrown.stream(), other.thrown.stream()).collect(Collectors.toUnmodifiableSet()));
     }

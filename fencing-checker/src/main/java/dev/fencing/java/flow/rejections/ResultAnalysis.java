@@ -1,18 +1,18 @@
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.cfg.Taint;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.models.async.AsyncOperators;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.results.Rejection.Phase;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Exceptions;
+import dev.fencing.java.flow.models.async.AsyncOperators;
+import dev.fencing.java.flow.rejections.Rejection.Phase;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.cfg.Taint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -125,7 +125,7 @@ public final class ResultAnalysis {
 
     /** Summarises what a body does when a parameter holds the result of a rejected write. */
     public static ParameterSummary ofParameter(
-            Statement body, CallFacts calls, List<String> names, int index, Fact value) {
+            Statement body, CallFacts calls, List<String> names, int index, RejectionFact value) {
         Rejection rejection = new ResultAnalysis(body, calls).rejectionAt(new Span(-1, -1));
         // The other arguments are unknown here, and may be counts too.
         rejection.related = new Taint(body, Set.copyOf(names), Set.of())::reaches;
@@ -160,7 +160,7 @@ public final class ResultAnalysis {
         RejectionFlow flow = new RejectionFlow(rejection, ControlFlowGraph.of(body), false);
         flow.solve(Phase.BEFORE, Map.of());
         return rejection.usedOnSomePath
-                || flow.returned().filter(Fact::isResult).isPresent();
+                || flow.returned().filter(RejectionFact::isResult).isPresent();
     }
 
     public RejectionSummary summary() {

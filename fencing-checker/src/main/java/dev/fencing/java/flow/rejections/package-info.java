@@ -1,5 +1,5 @@
 /** Follows a rejected write through a method: is its result tested, and what executes afterwards? */
 @NullMarked
-package dev.fencing.code.results;
+package dev.fencing.java.flow.rejections;
 
 import org.jspecify.annotations.NullMarked;

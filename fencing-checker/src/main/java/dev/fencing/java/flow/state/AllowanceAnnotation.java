@@ -1,13 +1,13 @@
-package dev.fencing.code.state;
+package dev.fencing.java.flow.state;
 
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.allowance.AllowanceMessages;
-import dev.fencing.rule.allowance.AllowanceTerms;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.allowance.AllowanceMessages;
+import dev.fencing.sqlrules.allowance.AllowanceTerms;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,16 +18,16 @@ import java.util.Optional;
  *
  * @param problem why it is invalid, and the fix
  */
-public record Allowance(Span at, AllowanceTerms terms, Optional<String> problem) {
+public record AllowanceAnnotation(Span at, AllowanceTerms terms, Optional<String> problem) {
 
     /** Returns the allowances among the annotations of a class, method or field. */
-    public static List<Allowance> in(
+    public static List<AllowanceAnnotation> in(
             List<Annotation> annotations,
             ProgramIndex.Known in,
             ProgramIndex module,
             Declarations declared,
             LocalDate today) {
-        List<Allowance> found = new ArrayList<>();
+        List<AllowanceAnnotation> found = new ArrayList<>();
         for (Annotation each : annotations) {
             if (module.names(in.file()).isOurs(each, "UnfencedWriteAllowed")) {
                 List<TableName> tables = module.strings(each, "tables", in).stream()
@@ -38,7 +38,7 @@ public record Allowance(Span at, AllowanceTerms terms, Optional<String> problem)
                         module.string(each, "reason", in),
                         Optional.of(module.string(each, "until", in)).filter(date -> !date.isEmpty()));
                 Optional<String> problem = terms.defect(declared, today).map(AllowanceMessages::forAnnotation);
-                found.add(new Allowance(each.span(), terms, problem));
+                found.add(new AllowanceAnnotation(each.span(), terms, problem));
             }
         }
         return found;

@@ -1,7 +1,7 @@
-package dev.fencing.code.state;
+package dev.fencing.java.flow.state;
 
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
-package dev.fencing.code.state;
+package dev.fencing.java.flow.state;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Method;
-import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +26,7 @@ public record EnclosingMember(
         Set<Integer> epochs,
         Set<Integer> given,
         boolean helper,
-        List<Allowance> allowances) {
+        List<AllowanceAnnotation> allowances) {
 
     public EnclosingMember {
         epochs = Set.copyOf(epochs);

@@ -1,9 +1,9 @@
-package dev.fencing.code.state;
+package dev.fencing.java.flow.state;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Memory;
-import dev.fencing.code.value.Value;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Memory;
+import dev.fencing.java.values.Value;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

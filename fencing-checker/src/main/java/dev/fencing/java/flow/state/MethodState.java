@@ -1,34 +1,34 @@
-package dev.fencing.code.state;
+package dev.fencing.java.flow.state;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.EpochRequirements;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.types.Callees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Memory;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.VariableScopes;
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.EpochRequirements;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.program.types.CalleeResolver;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Memory;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.VariableScopes;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -173,7 +173,7 @@ public final class MethodState {
         return module;
     }
 
-    public Methods methods() {
+    public MethodLookup methods() {
         return module.methods();
     }
 
@@ -205,7 +205,7 @@ public final class MethodState {
         return types().syntax();
     }
 
-    public Callees callees() {
+    public CalleeResolver callees() {
         return types().callees();
     }
 

@@ -1,17 +1,17 @@
-package dev.fencing.code.state;
+package dev.fencing.java.flow.state;
 
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.EarlierReports;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.EarlierReports;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.Optional;
 import java.util.stream.Stream;
 

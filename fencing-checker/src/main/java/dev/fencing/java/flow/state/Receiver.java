@@ -1,7 +1,7 @@
-package dev.fencing.code.state;
+package dev.fencing.java.flow.state;
 
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.value.Value;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.values.Value;
 import java.util.Optional;
 
 /** The class of {@code this}. A method whose SQL depends on it is evaluated once for each subclass. */

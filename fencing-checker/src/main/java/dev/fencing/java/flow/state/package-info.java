@@ -1,5 +1,5 @@
 /** What the analysis knows and records about one member. */
 @NullMarked
-package dev.fencing.code.state;
+package dev.fencing.java.flow.state;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,19 +1,19 @@
-package dev.fencing.code.counters;
+package dev.fencing.java.jobs.counters;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Usages;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * What the sources tell the runtime about counters, in the chains that build a {@code JobTable} or {@code FencedRows}.
  */
-record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
+public record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
 
     /** Stands for a name that is not a constant. */
     static final String UNKNOWN = "?";
@@ -34,7 +34,7 @@ record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
      * @param start the call that names the table
      * @param isBound whether all of it is known, and a statement or a read takes the object
      */
-    record Chain(
+    public record Chain(
             Member member,
             Expression.Call start,
             String table,
@@ -44,7 +44,7 @@ record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
 
     private static final Pattern JOB_PARAMETER = Pattern.compile(":job\\b");
 
-    static CounterSettings of(CallGraph graph) {
+    public static CounterSettings of(CallGraph graph) {
         return graph.module()
                 .shared(
                         CounterSettings.class,
@@ -52,7 +52,7 @@ record CounterSettings(List<Chain> jobTables, List<Chain> rows) {
                         () -> new CounterSettings(chains(graph, "JobTable"), chains(graph, "FencedRows")));
     }
 
-    Stream<Chain> rowsOf(TableName table) {
+    public Stream<Chain> rowsOf(TableName table) {
         return rows.stream().filter(each -> table.matches(Names.table(each.table())));
     }
 

@@ -1,31 +1,31 @@
-package dev.fencing.code.counters;
+package dev.fencing.java.jobs.counters;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.counters.CounterSettings.Chain;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Origins;
-import dev.fencing.code.execution.Origins.Origin;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.types.Usages;
-import dev.fencing.rule.context.EpochCounters;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.counters.CounterSettings.Chain;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.LinkOrigins;
+import dev.fencing.java.jobs.execution.LinkOrigins.Origin;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.context.EpochCounters;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the claims under which a method runs, and the counter from which each takes its epoch. */
-final class EpochSources {
+public final class EpochSources {
 
     /**
      * The counter of a claim.
@@ -50,7 +50,7 @@ final class EpochSources {
      * @param isMany whether it stands for a counter for each of many names or rows
      * @param advice how to make the claim use the shared counter
      */
-    record Counter(String name, boolean isMany, String advice) {
+    public record Counter(String name, boolean isMany, String advice) {
 
         static Optional<Counter> shared(String name) {
             return Optional.of(name)
@@ -61,7 +61,7 @@ final class EpochSources {
     }
 
     /** A method that holds a claim. */
-    record Source(Member worker, Counter counter) {}
+    public record Source(Member worker, Counter counter) {}
 
     private static final String IN_BOOT = "set fencing.runtime.shared-counter=job_epoch";
     private static final String IN_CODE = "build the JobTable with sharedCounter(\"job_epoch\")";
@@ -80,7 +80,7 @@ final class EpochSources {
      * @param leaseCounter the counter that the application's properties name
      * @param mapperSql the statements of mapper files, by the qualified name of their method
      */
-    EpochSources(
+    public EpochSources(
             CallGraph graph, Declarations declarations, Optional<String> leaseCounter, Map<String, String> mapperSql) {
         this.graph = graph;
         this.module = graph.module();
@@ -91,12 +91,12 @@ final class EpochSources {
     }
 
     /** Returns the nearest claim on each path that leads to some methods. */
-    Set<Source> above(List<Member> writers) {
+    public Set<Source> above(List<Member> writers) {
         Set<Source> sources = new HashSet<>();
-        Set<Origins> followed = new HashSet<>();
+        Set<LinkOrigins> followed = new HashSet<>();
         Worklist<Member> pending = Worklist.of(writers);
         for (Member member : pending) {
-            Set<Counter> own = new Roles(module).takesEpoch(member) ? Set.of() : takenBy(member);
+            Set<Counter> own = new MemberRoles(module).takesEpoch(member) ? Set.of() : takenBy(member);
             Optional<Annotation> job = new FencedJobMethods(graph).annotation(member);
             own.forEach(counter -> sources.add(new Source(member, counter)));
             if (job.isPresent() && (own.isEmpty() || asksForJobToken(member))) {

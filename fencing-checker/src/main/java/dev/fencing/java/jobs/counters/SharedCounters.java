@@ -1,15 +1,15 @@
-package dev.fencing.code.counters;
+package dev.fencing.java.jobs.counters;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.EpochCounters;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,15 +1,15 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Statement;
 import java.util.List;
 
 /** Proves that the methods to which a collection is passed add nothing to it. */

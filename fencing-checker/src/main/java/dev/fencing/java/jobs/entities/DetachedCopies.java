@@ -1,15 +1,15 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.OpenTransactions;
-import dev.fencing.code.mapping.Cascade;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.OpenTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Cascade;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.Optional;
 

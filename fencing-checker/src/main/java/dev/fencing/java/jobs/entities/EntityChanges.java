@@ -1,29 +1,29 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.entity.Change.Origin;
-import dev.fencing.code.entity.Change.Source;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.table.FencedTable;
+import dev.fencing.java.jobs.entities.ObjectChange.Origin;
+import dev.fencing.java.jobs.entities.ObjectChange.Source;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class EntityChanges {
 
     private final CallGraph graph;
     private final FencedEntities entities;
-    private final Contexts scopes;
+    private final CallContexts scopes;
     private final EntityTypes types;
     private final EntityOrigins origins;
     private final boolean withGetters;
@@ -50,12 +50,12 @@ public final class EntityChanges {
     private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize);
     private @Nullable Set<Member> forcing;
 
-    public EntityChanges(CallGraph graph, FencedEntities entities, Contexts scopes) {
+    public EntityChanges(CallGraph graph, FencedEntities entities, CallContexts scopes) {
         this(graph, entities, scopes, true, true);
     }
 
     private EntityChanges(
-            CallGraph graph, FencedEntities entities, Contexts scopes, boolean withGetters, boolean endsAtWriters) {
+            CallGraph graph, FencedEntities entities, CallContexts scopes, boolean withGetters, boolean endsAtWriters) {
         this.graph = graph;
         this.entities = entities;
         this.scopes = scopes;
@@ -89,9 +89,9 @@ public final class EntityChanges {
         for (Expression each : body.syntax().expressions()) {
             assigned(body, each).ifPresent(target -> {
                 OriginTrace trace = origins.trace(body);
-                body.field(target).ifPresent(field -> trace.followField(target, field, Change.ANY));
+                body.field(target).ifPresent(field -> trace.followField(target, field, ObjectChange.ANY));
                 if (target instanceof Expression.Element element) {
-                    trace.follow(element.array(), Change.CONTENTS);
+                    trace.follow(element.array(), ObjectChange.CONTENTS);
                 }
                 trace.origins().forEach(origin -> sites.add(new Site(each, origin)));
             });
@@ -110,13 +110,13 @@ public final class EntityChanges {
         return summaries.get(member).stream().anyMatch(this::mayBeFenced)
                 || (!method.isVoid()
                         && types.mayHaveContents(new TypeScope(graph.module(), member).resolve(method.result()))
-                        && origins.returned(member, Change.CONTENTS.inElement()).stream()
+                        && origins.returned(member, ObjectChange.CONTENTS.inElement()).stream()
                                 .anyMatch(this::mayBeFenced));
     }
 
     private boolean mayBeFenced(Origin origin) {
-        Change change = origin.change();
-        return change.kind() == Change.Kind.FIELDS
+        ObjectChange change = origin.change();
+        return change.kind() == ObjectChange.Kind.FIELDS
                 && (change.entity().isEmpty()
                         ? change.attribute()
                                 .map(each -> entities.isStored(each.owner()))
@@ -125,7 +125,7 @@ public final class EntityChanges {
     }
 
     /** Returns the entities that a change may affect. */
-    public List<Entity> affected(Change change) {
+    public List<Entity> affected(ObjectChange change) {
         return !change.entity().isEmpty()
                 ? entities.of(change.entity())
                 : change.attribute()
@@ -148,8 +148,10 @@ public final class EntityChanges {
                         || types.isMapped(member.className())
                         || Trees.hasAnnotation(graph.annotations(member), "Generated")
                         || Names.hasAnnotation(member.method().annotations(), ManagedEntities::isWriteCallback)
-                        || (new Roles(graph.module()).takes(member, FencingRuntime.TRANSACTION)
-                                && new Roles(graph.module()).fencedWrite(member).isPresent())
+                        || (new MemberRoles(graph.module()).takes(member, FencingRuntime.TRANSACTION)
+                                && new MemberRoles(graph.module())
+                                        .fencedWrite(member)
+                                        .isPresent())
                         || !graph.callers(member).isEmpty()
                         // Another module may call it through its interface, and then finds it on the class path.
                         || graph.overridden(member).anyMatch(each -> !each.hasBody() && !each.isCompiled()));
@@ -196,7 +198,7 @@ public final class EntityChanges {
                 || new FencedJobMethods(graph).isJob(member)
                 || (endsAtWriters
                         && !member.method().isPrivate()
-                        && !new Roles(graph.module()).nonJobTables(member).isEmpty());
+                        && !new MemberRoles(graph.module()).nonJobTables(member).isEmpty());
     }
 
     private Set<Origin> changedBy(TypedBody body, Expression.Call call) {
@@ -209,7 +211,7 @@ public final class EntityChanges {
         }
         // Only a generated accessor has a field. A wither with a body has been judged by its summary above.
         if (body.types().passesValue(call) && !call.name().startsWith("with")) {
-            body.field(call).ifPresent(field -> trace.followField(call, field, Change.ANY));
+            body.field(call).ifPresent(field -> trace.followField(call, field, ObjectChange.ANY));
         }
         String owner = body.owner(call);
         if ((Containers.mutates(call.name()) || Containers.reorders(call.name()))
@@ -217,7 +219,7 @@ public final class EntityChanges {
             boolean isStatic = body.types().isStatic(call);
             trace.follow(
                     body.operands(call, isStatic ? 0 : TypedBody.RECEIVER, false),
-                    Containers.reorders(call.name()) ? Change.ORDER : Change.CONTENTS);
+                    Containers.reorders(call.name()) ? ObjectChange.ORDER : ObjectChange.CONTENTS);
         }
         graph.module().withSupertypes(owner).stream()
                 .flatMap(type -> ManagedEntities.copiesInto(type, call.name()).stream())
@@ -225,7 +227,7 @@ public final class EntityChanges {
                         && (!ManagedEntities.wrapsBean(call.name())
                                 || body.syntax().calls().stream()
                                         .anyMatch(each -> each.name().startsWith("setProperty"))))
-                .forEach(position -> trace.follow(body.operands(call, position, false), Change.ANY));
+                .forEach(position -> trace.follow(body.operands(call, position, false), ObjectChange.ANY));
         Set<Origin> changed = new LinkedHashSet<>(trace.origins());
         if (forcing().contains(body.member())) {
             new ForcedVersions(graph, entities).at(body, call).forEach(changed::add);

@@ -1,17 +1,17 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.entity.Change.Origin;
-import dev.fencing.code.entity.Change.Source;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.jobs.entities.ObjectChange.Origin;
+import dev.fencing.java.jobs.entities.ObjectChange.Source;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** Finds where an entity comes from, across methods. {@link OriginTrace} follows it within each body. */
 public final class EntityOrigins {
 
-    private record Result(Member method, Change change) {}
+    private record Result(Member method, ObjectChange change) {}
 
     private record Passed(Member member, Origin origin) {}
 
@@ -59,10 +59,10 @@ public final class EntityOrigins {
         String type =
                 operands.size() == 1 ? body.type(operands.get(0)).content().name() : "";
         if (entities.of(type).isEmpty()) {
-            return Set.of(Change.ANY.from(Source.MANAGED));
+            return Set.of(ObjectChange.ANY.from(Source.MANAGED));
         }
         OriginTrace trace = trace(body);
-        trace.follow(operands, Change.ANY.of(type).inElement());
+        trace.follow(operands, ObjectChange.ANY.of(type).inElement());
         return trace.origins();
     }
 
@@ -139,7 +139,7 @@ public final class EntityOrigins {
                                 || isSaved(body, use)));
     }
 
-    Set<Origin> returned(Member method, Change change) {
+    Set<Origin> returned(Member method, ObjectChange change) {
         return results.get(new Result(method, change));
     }
 

@@ -1,21 +1,21 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.Change.Origin;
-import dev.fencing.code.entity.Change.Source;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Converters;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.jobs.entities.ObjectChange.Origin;
+import dev.fencing.java.jobs.entities.ObjectChange.Source;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Converters;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -54,7 +54,7 @@ public final class EntityTypes {
         List<Parameter> parameters = member.method().parameters();
         return IntStream.range(0, parameters.size())
                 .filter(i -> Trees.hasAnnotation(parameters.get(i).annotations(), ManagedEntities.MAPPING_TARGET))
-                .mapToObj(i -> new Origin(Change.ANY, Source.PARAMETER, i))
+                .mapToObj(i -> new Origin(ObjectChange.ANY, Source.PARAMETER, i))
                 .toList();
     }
 
@@ -76,10 +76,10 @@ public final class EntityTypes {
     }
 
     /** Whether an expression of a type may be, or hold, the changed entity, if that is one of a fenced table. */
-    boolean mayBeChanged(StaticType type, Change change) {
+    boolean mayBeChanged(StaticType type, ObjectChange change) {
         StaticType content = type.content();
-        boolean isObject = change.depth() == Change.Depth.SELF
-                || (change.depth() == Change.Depth.ELEMENT
+        boolean isObject = change.depth() == ObjectChange.Depth.SELF
+                || (change.depth() == ObjectChange.Depth.ELEMENT
                         && isMapped(content.name())
                         && !graph.module().hasSupertype(content.name(), Containers::isContainer));
         if (!isObject || content.guessed()) {

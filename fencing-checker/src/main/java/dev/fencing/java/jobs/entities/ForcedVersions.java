@@ -1,20 +1,20 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,7 +50,7 @@ record ForcedVersions(CallGraph graph, FencedEntities entities) {
     }
 
     /** Returns the changes that the lock of a call makes. */
-    Stream<Change.Origin> at(TypedBody body, Expression.Call call) {
+    Stream<ObjectChange.Origin> at(TypedBody body, Expression.Call call) {
         if (call.arguments().stream().noneMatch(each -> isForcing(body, each))
                 && body.targets(call).stream().noneMatch(ForcedVersions::hasLock)) {
             return Stream.empty();
@@ -75,8 +75,8 @@ record ForcedVersions(CallGraph graph, FencedEntities entities) {
             String name = entity.className();
             Optional<Attribute> version = entities.version(entity);
             return version.isPresent() || graph.module().mapped(name).isPresent()
-                    ? Stream.of(new Change(name, version, Change.Depth.SELF, Change.Kind.FIELDS)
-                            .from(Change.Source.MANAGED))
+                    ? Stream.of(new ObjectChange(name, version, ObjectChange.Depth.SELF, ObjectChange.Kind.FIELDS)
+                            .from(ObjectChange.Source.MANAGED))
                     : Stream.empty();
         });
     }

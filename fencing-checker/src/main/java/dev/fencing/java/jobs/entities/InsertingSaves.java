@@ -1,24 +1,24 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.FreshValues;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.FreshValues;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * Proves that saving an object inserts a row. It must be new, and its key must be absent or a fresh random value. With
  * any other key, a library overwrites the row that has it.
  */
-public final class NewRows {
+public final class InsertingSaves {
 
     private final OrmAnalysis orm;
     private final CallGraph graph;
@@ -55,7 +55,7 @@ public final class NewRows {
     /** The calls that make or fill the object without any source, such as those of a generated mapper. */
     private final List<Mention> generated = new ArrayList<>();
 
-    private NewRows(OrmAnalysis orm, Entity entity, List<KnownField> keyFields) {
+    private InsertingSaves(OrmAnalysis orm, Entity entity, List<KnownField> keyFields) {
         this.orm = orm;
         this.graph = orm.graph();
         this.entity = entity;
@@ -64,7 +64,8 @@ public final class NewRows {
 
     /** Whether a call such as {@code save(row)} changes no existing row of an entity. */
     public static boolean areSavedBy(OrmAnalysis orm, Member member, Expression.Call save, Entity entity) {
-        return Budget.separately(() -> new NewRows(orm, entity, orm.entities().keyFields(entity)).inserts(member, save))
+        return Budget.separately(
+                        () -> new InsertingSaves(orm, entity, orm.entities().keyFields(entity)).inserts(member, save))
                 .orElse(false);
     }
 
@@ -73,14 +74,14 @@ public final class NewRows {
      * opposite, and serves only the survey.
      */
     public static boolean areGivenOldKey(OrmAnalysis orm, Member member, Expression.Call save, Entity entity) {
-        NewRows rows = new NewRows(orm, entity, orm.entities().keyFields(entity));
+        InsertingSaves rows = new InsertingSaves(orm, entity, orm.entities().keyFields(entity));
         return Budget.separately(() -> rows.getsOldKey(member, save)).orElse(true);
     }
 
     /** Returns the values that the code gives one field of the object that a call saves. */
     public static List<Mention> valuesOf(
             OrmAnalysis orm, Member member, Expression.Call save, Entity entity, KnownField field) {
-        NewRows rows = new NewRows(orm, entity, List.of(field));
+        InsertingSaves rows = new InsertingSaves(orm, entity, List.of(field));
         rows.trace(member, save);
         return rows.keys;
     }

@@ -1,14 +1,14 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.table.FencedTable;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -65,7 +65,7 @@ record LifecycleCallbacks(CallGraph graph, FencedEntities entities, EntityChange
         return changes.in(callback).stream()
                 .filter(site -> changes.isLeftToCallers(callback, site))
                 .map(site -> site.origin().change())
-                .flatMap(change -> change.depth() == Change.Depth.SELF
+                .flatMap(change -> change.depth() == ObjectChange.Depth.SELF
                         ? changes.affected(change).stream()
                                 .filter(entity::equals)
                                 .flatMap(same -> entities.changed(same, change.attribute()).stream())

@@ -1,21 +1,21 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.parse.TableReads;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sqlrules.parse.TableReads;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the calls that load entities and lock their rows: by a lock mode, or by a query such as {@code FOR UPDATE}. */
-public record RowLocks(ProgramIndex module) {
+public record LockingLoads(ProgramIndex module) {
 
     /** Whether the entities that a call returns are locked. */
     public boolean areTakenBy(TypedBody body, Expression.Call call) {

@@ -1,18 +1,18 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.table.FencedTable;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,14 +30,14 @@ public final class NonJobUpdates {
 
     private final CallGraph graph;
     private final EntityChanges changes;
-    private final Roles roles;
+    private final MemberRoles roles;
     private final Map<FencedTable, Optional<Member>> writers = new HashMap<>();
     private final Fixpoint<Member, Boolean> updating = new Fixpoint<>(this::mayUpdate);
 
     public NonJobUpdates(CallGraph graph, EntityChanges changes) {
         this.graph = graph;
         this.changes = changes;
-        this.roles = new Roles(graph.module());
+        this.roles = new MemberRoles(graph.module());
     }
 
     /** Returns one such method. The class path is searched last, and only if the entity comes from it. */
@@ -81,7 +81,7 @@ public final class NonJobUpdates {
     private Set<Boolean> mayUpdate(Member member) {
         TypedBody body = graph.body(member);
         boolean updates = changes.in(member).stream()
-                        .anyMatch(site -> site.origin().source() != Change.Source.SAVED
+                        .anyMatch(site -> site.origin().source() != ObjectChange.Source.SAVED
                                 && !changes.affected(site.origin().change()).isEmpty()
                                 && !changes.isLeftToCallers(member, site))
                 || body.syntax().calls().stream()

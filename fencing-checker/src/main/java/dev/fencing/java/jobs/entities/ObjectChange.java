@@ -1,6 +1,6 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.mapping.Attribute;
+import dev.fencing.java.program.mapping.Attribute;
 import java.util.Optional;
 
 /**
@@ -11,11 +11,11 @@ import java.util.Optional;
  * @param depth where the changed object is, relative to the expression that is being traced
  * @param kind what changes in the object
  */
-public record Change(String entity, Optional<Attribute> attribute, Depth depth, Kind kind) {
+public record ObjectChange(String entity, Optional<Attribute> attribute, Depth depth, Kind kind) {
 
-    static final Change ANY = new Change("", Optional.empty(), Depth.SELF, Kind.FIELDS);
-    static final Change CONTENTS = new Change("", Optional.empty(), Depth.SELF, Kind.CONTENTS);
-    static final Change ORDER = new Change("", Optional.empty(), Depth.SELF, Kind.ORDER);
+    static final ObjectChange ANY = new ObjectChange("", Optional.empty(), Depth.SELF, Kind.FIELDS);
+    static final ObjectChange CONTENTS = new ObjectChange("", Optional.empty(), Depth.SELF, Kind.CONTENTS);
+    static final ObjectChange ORDER = new ObjectChange("", Optional.empty(), Depth.SELF, Kind.ORDER);
 
     /** A collection, array or date is no entity itself, so a change to one counts only where an attribute holds it. */
     public enum Kind {
@@ -48,25 +48,25 @@ public record Change(String entity, Optional<Attribute> attribute, Depth depth, 
     }
 
     /** The end of a trace. {@code parameter} is a position, or {@link TypedBody#RECEIVER}. */
-    public record Origin(Change change, Source source, int parameter) {}
+    public record Origin(ObjectChange change, Source source, int parameter) {}
 
-    Change at(Depth other) {
-        return new Change(entity, attribute, other, kind);
+    ObjectChange at(Depth other) {
+        return new ObjectChange(entity, attribute, other, kind);
     }
 
-    Change inElement() {
+    ObjectChange inElement() {
         return depth == Depth.SELF ? at(Depth.ELEMENT) : this;
     }
 
-    Change of(String type) {
-        return new Change(type, attribute, depth, kind);
+    ObjectChange of(String type) {
+        return new ObjectChange(type, attribute, depth, kind);
     }
 
     /**
      * Returns the same change as one of the object that has the attribute. An embedded collection stays the attribute.
      */
-    Change in(Attribute holder) {
-        return new Change(
+    ObjectChange in(Attribute holder) {
+        return new ObjectChange(
                 entity,
                 attribute.filter(Attribute::isCollection).or(() -> Optional.of(holder)),
                 Depth.SELF,

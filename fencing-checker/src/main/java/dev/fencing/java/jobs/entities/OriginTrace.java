@@ -1,24 +1,24 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.Change.Depth;
-import dev.fencing.code.entity.Change.Origin;
-import dev.fencing.code.entity.Change.Source;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.jobs.entities.ObjectChange.Depth;
+import dev.fencing.java.jobs.entities.ObjectChange.Origin;
+import dev.fencing.java.jobs.entities.ObjectChange.Source;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 /** Follows a changed object backwards through one body. An entity that is not proved new counts as managed. */
 final class OriginTrace {
 
-    private record Step(Expression value, Change change) {}
+    private record Step(Expression value, ObjectChange change) {}
 
     private final EntityOrigins analysis;
     private final EntityTypes types;
@@ -41,7 +41,7 @@ final class OriginTrace {
     private final TypedBody body;
     private final BodySyntax syntax;
     private final Deque<Step> pending = new ArrayDeque<>();
-    private final IdentityHashMap<Expression, Set<Change>> visited = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, Set<ObjectChange>> visited = new IdentityHashMap<>();
     private final Set<Origin> origins = new LinkedHashSet<>();
 
     OriginTrace(EntityOrigins analysis, CallGraph graph, FencedEntities entities, TypedBody body) {
@@ -53,11 +53,11 @@ final class OriginTrace {
         this.syntax = body.syntax();
     }
 
-    void follow(List<Expression> values, Change change) {
+    void follow(List<Expression> values, ObjectChange change) {
         values.forEach(value -> follow(value, change));
     }
 
-    void follow(Expression value, Change change) {
+    void follow(Expression value, ObjectChange change) {
         if (visited.computeIfAbsent(value, key -> new HashSet<>()).add(change)) {
             pending.add(new Step(value, change));
         }
@@ -83,7 +83,7 @@ final class OriginTrace {
     }
 
     /** Continues at the object whose field is accessed. */
-    void followField(Expression access, KnownField field, Change change) {
+    void followField(Expression access, KnownField field, ObjectChange change) {
         List<Expression> holders = access instanceof Expression.Call call
                 ? body.operands(call, TypedBody.RECEIVER, false)
                 : List.of(body.receiver(access));
@@ -97,7 +97,9 @@ final class OriginTrace {
                                                     each, change.in(attribute).attribute())
                                             .isEmpty())
                     : entities.isPart(attribute.owner());
-            if (stored && attribute.isPersistent() && (change.kind() != Change.Kind.ORDER || attribute.isOrdered())) {
+            if (stored
+                    && attribute.isPersistent()
+                    && (change.kind() != ObjectChange.Kind.ORDER || attribute.isOrdered())) {
                 follow(holders, change.in(attribute).of(isEntity ? attribute.owner() : ""));
             }
         } else if (isEntity || entities.isEmbeddable(attribute.owner())) {
@@ -111,7 +113,7 @@ final class OriginTrace {
     }
 
     /** Bytecode mixes its values, and must not find a copy that the same method's source lacks. */
-    private void copy(Change change) {
+    private void copy(ObjectChange change) {
         if (analysis.findsCopies() && !body.member().isCompiled()) {
             origins.add(change.from(Source.COPY));
         }
@@ -121,11 +123,11 @@ final class OriginTrace {
         while (!pending.isEmpty()) {
             Step step = pending.pop();
             String type = body.type(step.value()).content().name();
-            Change change = step.change();
+            ObjectChange change = step.change();
             if (change.entity().isEmpty()) {
                 boolean found = !body.type(step.value()).isContainer()
                         && !entities.of(type).isEmpty();
-                if (!found || change.kind() == Change.Kind.FIELDS) {
+                if (!found || change.kind() == ObjectChange.Kind.FIELDS) {
                     visit(step.value(), found ? change.of(type) : change);
                 }
             } else if ((types.mayHoldEntity(type) && types.mayBeChanged(body.type(step.value()), change))
@@ -142,7 +144,7 @@ final class OriginTrace {
         return type.arguments().size() > 1 || (type.isContainer() && hasKeys(type.element()));
     }
 
-    private void visit(Expression value, Change change) {
+    private void visit(Expression value, ObjectChange change) {
         List<Expression> same = syntax.sources().operands(value);
         if (Trees.isItself(value)) {
             origins.add(new Origin(change, Source.PARAMETER, TypedBody.RECEIVER));
@@ -171,7 +173,7 @@ final class OriginTrace {
         }
     }
 
-    private void variable(Expression name, Object declaration, Change change) {
+    private void variable(Expression name, Object declaration, ObjectChange change) {
         ReachingUses flow = analysis.reachingUses(body, declaration);
         int position = BodySyntax.position(body.member().method().parameters(), declaration);
         if (flow.hasInitialValue(name)) {
@@ -202,7 +204,7 @@ final class OriginTrace {
         }
     }
 
-    private void initialValue(Expression name, Change change) {
+    private void initialValue(Expression name, ObjectChange change) {
         Optional<Expression> container = body.containerOfInput(name);
         if (container.isPresent()) {
             follow(container.get(), change.inElement());
@@ -222,7 +224,7 @@ final class OriginTrace {
      *
      * @param isTraced whether the change is made through this use. Any other callee may have saved the elements.
      */
-    private void stored(Expression use, Change change, boolean isTraced) {
+    private void stored(Expression use, ObjectChange change, boolean isTraced) {
         Expression operand = use;
         for (Optional<Expression> parent = syntax.parent(use); parent.isPresent(); parent = syntax.parent(operand)) {
             if (parent.get() instanceof Expression.Assignment assignment) {
@@ -254,18 +256,18 @@ final class OriginTrace {
     }
 
     /** A callee that only iterates over a collection can still fill the objects and collections in it. */
-    private boolean keepsElements(Expression argument, Change change) {
+    private boolean keepsElements(Expression argument, ObjectChange change) {
         return change.depth() == Depth.ELEMENT
                 && !body.type(argument).element().isContainer()
                 && new CollectionReaders(CallGraph.of(module)).onlyRead(new Mention(body.member(), argument));
     }
 
-    private boolean includesContents(Expression value, Change change) {
+    private boolean includesContents(Expression value, ObjectChange change) {
         return change.depth() == Depth.REACHABLE
                 || (change.depth() == Depth.ELEMENT && body.type(value).isContainer());
     }
 
-    private void created(Expression value, List<Expression> parts, Change change) {
+    private void created(Expression value, List<Expression> parts, ObjectChange change) {
         if (analysis.findsCopies() && !body.type(value).isContainer()) {
             copy(change);
         }
@@ -275,15 +277,15 @@ final class OriginTrace {
     }
 
     /** Changing a copy of a collection of entities does not change the original. */
-    private List<Expression> copied(List<Expression> originals, Change change) {
+    private List<Expression> copied(List<Expression> originals, ObjectChange change) {
         return originals.stream()
-                .filter(each -> change.kind() == Change.Kind.FIELDS
+                .filter(each -> change.kind() == ObjectChange.Kind.FIELDS
                         || !body.type(each).isContainer()
                         || entities.of(body.type(each).element().name()).isEmpty())
                 .toList();
     }
 
-    private void call(Expression.Call call, Change change) {
+    private void call(Expression.Call call, ObjectChange change) {
         List<Expression> receiver = body.operands(call, TypedBody.RECEIVER, false);
         List<Member> callees = body.targetsWithBody(call);
         if (types.creates(body, call)) {
@@ -307,7 +309,7 @@ final class OriginTrace {
             }
         } else if (ManagedEntities.isLockedLoad(body.owner(call)) && change.depth() != Depth.REACHABLE) {
             origins.add(change.from(Source.LOCKED));
-        } else if (change.depth() != Depth.REACHABLE && new RowLocks(module).areTakenBy(body, call)) {
+        } else if (change.depth() != Depth.REACHABLE && new LockingLoads(module).areTakenBy(body, call)) {
             origins.add(change.from(Source.ROW_LOCKED));
         } else if (Containers.returnsArgument(call.name())
                 && !body.types().callees().hasSource(call)) {
@@ -322,7 +324,7 @@ final class OriginTrace {
         }
     }
 
-    private void container(Expression.Call call, List<Expression> receiver, Change change) {
+    private void container(Expression.Call call, List<Expression> receiver, ObjectChange change) {
         if (receiver.isEmpty() && !body.type(call).isContainer()) {
             follow(call.arguments(), change.inElement());
         } else if (Containers.returnsElement(call.name(), call.arguments().size())

@@ -1,23 +1,23 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Cascade;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.Indirection;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Cascade;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,22 +34,22 @@ public final class OrmAnalysis {
     private final CallGraph graph;
     private final Declarations declarations;
     private final FencedEntities entities;
-    private final Contexts scopes;
+    private final CallContexts scopes;
     private final EntityChanges changes;
     private final NewChildren children;
     private final boolean hasEntities;
     private @Nullable Set<Member> users;
 
     public OrmAnalysis(ProgramIndex module, Declarations declarations) {
-        this(module, declarations, IndirectWrites.NONE, Set.of());
+        this(module, declarations, IndirectWriteFinder.NONE, Set.of());
     }
 
     /** {@code otherFiles} holds the paths of the sources that are known but not checked. */
     public OrmAnalysis(
-            ProgramIndex module, Declarations declarations, IndirectWrites indirect, Set<String> otherFiles) {
+            ProgramIndex module, Declarations declarations, IndirectWriteFinder indirect, Set<String> otherFiles) {
         this.graph = CallGraph.of(module);
         this.declarations = declarations;
-        this.scopes = new Contexts(graph, otherFiles);
+        this.scopes = new CallContexts(graph, otherFiles);
         this.entities = withCallbacks(indirect);
         this.changes = new EntityChanges(graph, entities, scopes);
         this.children = new NewChildren(graph, entities);
@@ -59,7 +59,7 @@ public final class OrmAnalysis {
     }
 
     /** A callback may change an entity that has callbacks too. Each round adds a table to an event, or is the last. */
-    private FencedEntities withCallbacks(IndirectWrites indirect) {
+    private FencedEntities withCallbacks(IndirectWriteFinder indirect) {
         Map<FencedEntities.Event, Set<FencedTable>> known = Map.of();
         while (true) {
             FencedEntities found = new FencedEntities(graph.module(), declarations, indirect, known);
@@ -103,7 +103,7 @@ public final class OrmAnalysis {
         return entities;
     }
 
-    public Contexts scopes() {
+    public CallContexts scopes() {
         return scopes;
     }
 
@@ -145,7 +145,7 @@ public final class OrmAnalysis {
 
     /** Returns the fenced tables that a change may write, each with the entities for which it does. */
     public Map<FencedTable, List<Entity>> changed(Member member, EntityChanges.Site site) {
-        Change change = site.origin().change();
+        ObjectChange change = site.origin().change();
         return byTable(
                 changes.affected(change),
                 entity -> entities.changed(entity, change.attribute(), () -> children.mayAdd(member, site)).stream());
@@ -208,7 +208,7 @@ public final class OrmAnalysis {
     }
 
     /** Returns what the callbacks and listeners of an entity change when it is updated. */
-    public Stream<Change> changedByCallbacks(Entity entity) {
+    public Stream<ObjectChange> changedByCallbacks(Entity entity) {
         return new LifecycleCallbacks(graph(), entities(), changes())
                 .methods(entity.className())
                 .filter(each -> each.method().annotations().stream()

@@ -1,16 +1,16 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Analysis;
-import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.cfg.Edge;
-import dev.fencing.code.cfg.Instruction;
-import dev.fencing.code.cfg.Node;
-import dev.fencing.code.cfg.Solver;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.syntax.cfg.ControlFlowGraph;
+import dev.fencing.java.syntax.cfg.DataflowAnalysis;
+import dev.fencing.java.syntax.cfg.Edge;
+import dev.fencing.java.syntax.cfg.Instruction;
+import dev.fencing.java.syntax.cfg.Node;
+import dev.fencing.java.syntax.cfg.Solver;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Finds the assignments and other uses of a variable that may precede a use without a later assignment in between.
  * Within one statement, such as one that contains a lambda, and in compiled code, every assignment counts.
  */
-final class ReachingUses implements Analysis<Set<Span>> {
+final class ReachingUses implements DataflowAnalysis<Set<Span>> {
 
     private record State(Span code, Set<Span> before) {}
 
@@ -107,6 +107,6 @@ final class ReachingUses implements Analysis<Set<Span>> {
                             .map(Expression::span)
                             .collect(Collectors.toSet()));
         }
-        return Analysis.onEveryEdge(after, join(before, after));
+        return DataflowAnalysis.onEveryEdge(after, join(before, after));
     }
 }

@@ -1,13 +1,13 @@
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.Repositories;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.stream.Stream;
 

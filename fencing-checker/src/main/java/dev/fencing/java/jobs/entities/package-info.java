@@ -1,5 +1,5 @@
 /** Changes to managed entities. */
 @NullMarked
-package dev.fencing.code.entity;
+package dev.fencing.java.jobs.entities;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,12 +1,12 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.execution.Qualifiers.Qualifier;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
+import dev.fencing.java.jobs.execution.Qualifiers.Qualifier;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.Qualifiers.Qualifier;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
+import dev.fencing.java.jobs.execution.Qualifiers.Qualifier;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -181,14 +181,14 @@ public final class BeanSelection {
         } else if (!isUnderstood(point) || all.beans().size() < 2) {
             return all;
         }
-        List<Bean> certain = filter(all.beans(), each -> fits(each, point) == Match.ALWAYS);
+        List<Bean> certain = filter(all.beans(), each -> fits(each, point) == UncertainMatch.ALWAYS);
         List<Bean> possible = filter(all.beans(), each -> !isExcluded(each, certain, point));
         return new Selected(point.in(), all.type(), possible, all.qualifier());
     }
 
     private Selected all(InjectionPoint point) {
         List<Bean> found =
-                filter(any(point.in(), point.type().name()).beans(), each -> fits(each, point) != Match.NEVER);
+                filter(any(point.in(), point.type().name()).beans(), each -> fits(each, point) != UncertainMatch.NEVER);
         List<Qualifier> asked = qualifiers(point);
         if (!found.isEmpty() || asked.isEmpty()) {
             return new Selected(
@@ -251,20 +251,20 @@ public final class BeanSelection {
                 : filter(ranked, each -> each.priority().equals(Optional.of(Collections.min(values))));
     }
 
-    private Match fits(Bean bean, InjectionPoint point) {
+    private UncertainMatch fits(Bean bean, InjectionPoint point) {
         List<Qualifier> asked = qualifiers(point);
         // @Resource fetches a bean by its name, whether or not that is a candidate.
         boolean isCandidate = (asked.isEmpty() && isUnderstood(point))
                 ? bean.isDefaultCandidate()
                 : bean.isAutowireCandidate() || Names.hasAnnotation(point.annotations(), DataSources::injectsByName);
-        List<Match> matches = Stream.concat(
+        List<UncertainMatch> matches = Stream.concat(
                         Stream.of(beans.hasType(bean, point.type().name())),
                         asked.stream().map(each -> each.selects(bean.names(), bean.qualifiers())))
                 .toList();
-        if (!isCandidate || matches.contains(Match.NEVER)) {
-            return Match.NEVER;
+        if (!isCandidate || matches.contains(UncertainMatch.NEVER)) {
+            return UncertainMatch.NEVER;
         }
-        return matches.contains(Match.MAYBE) ? Match.MAYBE : Match.ALWAYS;
+        return matches.contains(UncertainMatch.MAYBE) ? UncertainMatch.MAYBE : UncertainMatch.ALWAYS;
     }
 
     private List<Qualifier> qualifiers(InjectionPoint point) {

@@ -1,18 +1,18 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -66,7 +66,7 @@ public final class Beans {
         List<Bean> ofType = byType.computeIfAbsent(
                 type,
                 key -> all.stream()
-                        .filter(each -> hasType(each, type) != Match.NEVER)
+                        .filter(each -> hasType(each, type) != UncertainMatch.NEVER)
                         .toList());
         return ofType.stream().filter(each -> module.runTogether(in, each.in())).toList();
     }
@@ -94,24 +94,24 @@ public final class Beans {
     }
 
     /** Whether a bean has a type. Its object may be of a narrower one than its method declares. */
-    public Match hasType(Bean bean, String type) {
+    public UncertainMatch hasType(Bean bean, String type) {
         if (Names.simple(bean.type()).equals(Names.simple(type))) {
-            return Match.ALWAYS;
+            return UncertainMatch.ALWAYS;
         } else if (module.hasSupertype(type, DataSources::isPool) || DataSources.isWrapper(type)) {
             if (!pools.contains(bean) || !isPool(type)) {
-                return Match.NEVER;
+                return UncertainMatch.NEVER;
             }
             return Names.simple(type).equals(DataSources.POOL) || module.isSubtype(bean.type(), type)
-                    ? Match.ALWAYS
-                    : Match.MAYBE;
+                    ? UncertainMatch.ALWAYS
+                    : UncertainMatch.MAYBE;
         } else if (!isClient(type)) {
-            return Match.NEVER;
+            return UncertainMatch.NEVER;
         } else if (module.hasSupertype(bean.type(), each -> DataSources.provides(each, type))) {
-            return Match.ALWAYS;
+            return UncertainMatch.ALWAYS;
         }
         return isClient(bean.type()) && (module.isSubtype(type, bean.type()) || DataSources.provides(type, bean.type()))
-                ? Match.MAYBE
-                : Match.NEVER;
+                ? UncertainMatch.MAYBE
+                : UncertainMatch.NEVER;
     }
 
     /** Whether a bean is a pool, wraps one that is no bean, or looks one up in JNDI. */

@@ -1,14 +1,14 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.Origins.Origin;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.jobs.execution.LinkOrigins.Origin;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -25,14 +25,14 @@ import java.util.stream.Collectors;
  * Gives each member the contexts that reach it, as a least fixed point over the call graph. A context names only the
  * kind of its entry point and its nearest non-job writer, so there are finitely many.
  */
-public final class Contexts {
+public final class CallContexts {
 
     /**
      * One way in which code comes to run.
      *
      * @param nonJobTables the tables of the nearest {@code @NonJobWriter} on this thread, each with its reason
      * @param foreign whether the path starts in another module, whose findings are not reported now
-     * @param inRequest whether it starts in one of the {@link Handlers}, stays on its thread and holds no claim
+     * @param inRequest whether it starts in one of the {@link HandlerMethods}, stays on its thread and holds no claim
      */
     public record Context(Start start, Map<TableName, String> nonJobTables, boolean foreign, boolean inRequest) {
 
@@ -62,24 +62,24 @@ public final class Contexts {
     private sealed interface Node {
         record Entered(Member member) implements Node {}
 
-        record Calls(Origins origins) implements Node {}
+        record Calls(LinkOrigins origins) implements Node {}
     }
 
     private final Search unfenced =
             new Search(start -> start != Start.JOB && start != Start.ASSUMED, member -> true, new HashSet<>());
     private final Search undeclared = new Search(start -> true, this::isNoWriter, new HashSet<>());
     private final CallGraph graph;
-    private final Roles roles;
+    private final MemberRoles roles;
     private final Placements placements;
     private final Set<String> otherFiles;
     private final Map<Member, Set<Context>> foreign = new HashMap<>();
-    private final Map<Origins, List<Context>> foreignCalls = new HashMap<>();
+    private final Map<LinkOrigins, List<Context>> foreignCalls = new HashMap<>();
     private final Fixpoint<Node, Context> reaching = new Fixpoint<>(this::reachingContexts);
 
     /** {@code otherFiles} holds the paths of the sources that are known but not checked. */
-    public Contexts(CallGraph graph, Set<String> otherFiles) {
+    public CallContexts(CallGraph graph, Set<String> otherFiles) {
         this.graph = graph;
-        this.roles = new Roles(graph.module());
+        this.roles = new MemberRoles(graph.module());
         this.placements = Placements.of(graph);
         this.otherFiles = otherFiles;
     }
@@ -103,7 +103,7 @@ public final class Contexts {
                         .collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
-    private List<Context> fromOtherModules(Origins origins) {
+    private List<Context> fromOtherModules(LinkOrigins origins) {
         return origins.all().stream()
                 .filter(origin -> !isChecked(origin.caller()))
                 .flatMap(origin -> at(origin.caller(), origin.call(), origin.places()).stream())
@@ -128,7 +128,7 @@ public final class Contexts {
      */
     private boolean isEntered(Member member, Expression code, Search search) {
         Set<Member> visited = new HashSet<>();
-        Set<Origins> followed = new HashSet<>();
+        Set<LinkOrigins> followed = new HashSet<>();
         Deque<Member> pending = new ArrayDeque<>();
         if (inherits(member, code, placements.of(member, code))) {
             pending.push(member);
@@ -183,8 +183,8 @@ public final class Contexts {
     private Set<Context> entering(Member member) {
         Optional<Start> start = EntryPoints.of(graph).of(member);
         Set<Context> contexts = new HashSet<>();
-        start.ifPresent(
-                each -> contexts.add(startingIn(member, each, Handlers.of(graph).contains(member))));
+        start.ifPresent(each ->
+                contexts.add(startingIn(member, each, HandlerMethods.of(graph).contains(member))));
         // A job has its own lease, whoever calls it. JobStartCheck reports the calls that bypass its proxy.
         if (!start.equals(Optional.of(Start.JOB))) {
             Links.of(graph).origins(member).forEach(each -> contexts.addAll(reaching.get(new Node.Calls(each))));

@@ -1,25 +1,25 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.Targets;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Links.Link;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.library.BatchSteps;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.mapping.SqlProviders;
-import dev.fencing.code.resolve.Delegates;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Callees;
+import dev.fencing.java.jobs.execution.Links.Link;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.libraries.BatchSteps;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.CallTargets;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.SqlProviders;
+import dev.fencing.java.program.resolve.Delegates;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.CalleeResolver;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,20 +31,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the methods that a call makes run: its targets, the listeners of its event, or the parts of a batch job. */
-final class Fans {
+final class CallFanOut {
 
     /**
      * Some callees of one call.
      *
      * @param place where they run, relative to the call; empty for listeners, which each have their own place
      */
-    record Fan(Targets callees, Optional<Placement> place, boolean certain) {
-        static Fan inline(Targets callees, boolean certain) {
+    record Fan(CallTargets callees, Optional<Placement> place, boolean certain) {
+        static Fan inline(CallTargets callees, boolean certain) {
             return new Fan(callees, Optional.of(Placement.INLINE), certain);
         }
     }
 
-    private record Resolved(Targets targets, boolean isRepository) {}
+    private record Resolved(CallTargets targets, boolean isRepository) {}
 
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -53,10 +53,10 @@ final class Fans {
     private final BatchParts batch;
     private final List<Member> members;
     private final Map<String, List<Member>> byName;
-    private final Map<Resolved, Targets> callees = new HashMap<>();
-    private @Nullable Targets batchParts;
+    private final Map<Resolved, CallTargets> callees = new HashMap<>();
+    private @Nullable CallTargets batchParts;
 
-    Fans(CallGraph graph) {
+    CallFanOut(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
         this.placements = Placements.of(graph);
@@ -78,11 +78,11 @@ final class Fans {
                 .flatMap(fan -> candidates(body, call, fan).stream().map(callee -> link(body, call, fan, callee)));
     }
 
-    Targets candidates(TypedBody body, Expression.Call call, Fan fan) {
+    CallTargets candidates(TypedBody body, Expression.Call call, Fan fan) {
         return graph.dispatch().candidates(fan.callees(), selectingType(body, call, fan));
     }
 
-    /** {@link Receivers#narrow} applies type arguments only to the targets of a call on another object. */
+    /** {@link PathReceivers#narrow} applies type arguments only to the targets of a call on another object. */
     static StaticType selectingType(TypedBody body, Expression.Call call, Fan fan) {
         return fan.callees().equals(body.targets(call)) && !Trees.isItself(body.receiver(call))
                 ? body.selectingType(body.receiver(call))
@@ -97,7 +97,7 @@ final class Fans {
     }
 
     private Stream<Fan> inAnyApplication(TypedBody body, Expression.Call call) {
-        Targets targets = Targets.of(body.targets(call));
+        CallTargets targets = CallTargets.of(body.targets(call));
         if (!targets.isEmpty()) {
             boolean isRepository = body.stored(body.type(body.receiver(call))).isPresent();
             return Stream.of(
@@ -109,16 +109,16 @@ final class Fans {
         } else if (BatchSteps.launches(body.owner(call), call.name())) {
             // Which job is launched is not tracked, so each launch reaches every step.
             if (batchParts == null) {
-                batchParts = Targets.of(members).filter(batch::isPart);
+                batchParts = CallTargets.of(members).filter(batch::isPart);
             }
             return Stream.of(Fan.inline(batchParts, true));
         }
         return Stream.of(
                 Fan.inline(frameworks.injected(body, call), false),
-                Fan.inline(Targets.of(namesakes(body, call).toList()), false));
+                Fan.inline(CallTargets.of(namesakes(body, call).toList()), false));
     }
 
-    private Targets callees(Resolved call) {
+    private CallTargets callees(Resolved call) {
         List<Member> found = call.targets().stream()
                 .flatMap(each -> Stream.of(
                                 Stream.of(each),
@@ -128,7 +128,7 @@ final class Fans {
                 // Calling the method of a step's bean only fetches the bean.
                 .filter(callee -> !batch.isBean(callee))
                 .toList();
-        return found.equals(call.targets()) ? call.targets() : Targets.of(found);
+        return found.equals(call.targets()) ? call.targets() : CallTargets.of(found);
     }
 
     /** Returns the edges through the methods that Lombok's {@code @Delegate} generates. */
@@ -137,7 +137,7 @@ final class Fans {
         if (!delegates.areUsed() || call.name().equals(BodySyntax.CONSTRUCTOR)) {
             return Stream.empty();
         }
-        Callees callees = body.types().callees();
+        CalleeResolver callees = body.types().callees();
         List<Fan> found = new ArrayList<>();
         for (String facade : graph.withSubtypes(body.owner(call)).toList()) {
             if (graph.declared(facade, call.name()).stream().anyMatch(each -> callees.fits(call, each))) {
@@ -151,7 +151,7 @@ final class Fans {
                                     .flatMap(type -> graph.selected(type, method).stream())))
                     .filter(callee ->
                             place != Placement.INLINE || !body.targets(call).contains(callee))
-                    .forEach(callee -> found.add(new Fan(Targets.of(List.of(callee)), Optional.of(place), true)));
+                    .forEach(callee -> found.add(new Fan(CallTargets.of(List.of(callee)), Optional.of(place), true)));
         }
         return found.stream().distinct();
     }
@@ -182,7 +182,8 @@ final class Fans {
                 .filter(each -> !each.method().isPrivate()
                         && !each.className().equals(body.member().className())
                         && (body.syntax().isReference(call)
-                                || Methods.takes(each.method(), call.arguments().size()))
+                                || MethodLookup.takes(
+                                        each.method(), call.arguments().size()))
                         && module.withSupertypes(each.className()).stream()
                                 .filter(graph::isApplication)
                                 .anyMatch(type -> names(body.member(), Names.simple(type))));

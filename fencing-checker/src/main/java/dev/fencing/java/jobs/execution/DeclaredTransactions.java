@@ -1,9 +1,9 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Annotation;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Annotation;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -39,6 +39,6 @@ public record DeclaredTransactions(CallGraph graph) {
 
     /** Whether the nearest one is on the method, or on one that it overrides, rather than on a class. */
     boolean isOnMethod(Member member) {
-        return graph.inheritedAnnotations(member).anyMatch(each -> each.is(Transactions.ANNOTATION));
+        return graph.inheritedAnnotations(member).anyMatch(each -> each.is(TransactionApis.ANNOTATION));
     }
 }

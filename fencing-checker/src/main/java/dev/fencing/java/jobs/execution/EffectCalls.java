@@ -1,11 +1,11 @@
-package dev.fencing.code.checks.jobs;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.ExternalEffects;
-import dev.fencing.code.models.effects.SentRequests;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.flow.models.effects.SentRequests;
+import dev.fencing.java.libraries.ExternalEffects;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
 
 /** Recognises the requests, messages and mail that a method sends itself. */
 public final class EffectCalls {

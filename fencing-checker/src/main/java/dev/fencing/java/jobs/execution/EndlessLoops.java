@@ -1,12 +1,12 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

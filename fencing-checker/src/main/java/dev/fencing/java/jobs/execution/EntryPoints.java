@@ -1,29 +1,29 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.BatchSteps;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.RequestHandlers;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.SqlProviders;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
+import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.BatchSteps;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.RequestHandlers;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.SqlProviders;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ public final class EntryPoints {
 
     private final CallGraph graph;
     private final ProgramIndex module;
-    private final Roles roles;
+    private final MemberRoles roles;
     private final FencedJobMethods jobs;
     private final Links links;
     private final FrameworkCalls frameworks;
@@ -50,7 +50,7 @@ public final class EntryPoints {
     private EntryPoints(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
-        this.roles = new Roles(module);
+        this.roles = new MemberRoles(module);
         this.jobs = new FencedJobMethods(graph);
         this.links = Links.of(graph);
         this.frameworks = FrameworkCalls.of(graph);
@@ -108,7 +108,7 @@ public final class EntryPoints {
                 || JobCode.of(module).calledAs(member).isPresent()
                 || module.names(member.in().file()).has(member.method().annotations(), "FencedHandler")) {
             return false;
-        } else if (View.of(module) == View.WHOLE_BUILD) {
+        } else if (BuildVisibility.of(module) == BuildVisibility.WHOLE_BUILD) {
             return !mayBeJob(member);
         }
         return frameworks.isListener(member)
@@ -124,7 +124,7 @@ public final class EntryPoints {
     /** Whether a method only declares SQL, which does nothing until a mapper or repository is called. */
     public boolean isDeclaration(Member member) {
         // A later module cannot tell from bytecode what a provider or a default method writes.
-        boolean seesCallers = View.of(module) == View.WHOLE_BUILD;
+        boolean seesCallers = BuildVisibility.of(module) == BuildVisibility.WHOLE_BUILD;
         List<Member> mappers = SqlProviders.of(module).usersOf(member.in(), member.method());
         boolean isLeftToCallers = !member.hasBody() || (seesCallers && isDefaultOfMapper(member));
         return isLeftToCallers

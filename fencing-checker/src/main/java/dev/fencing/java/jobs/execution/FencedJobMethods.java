@@ -1,12 +1,12 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Optional;
 
 /** Finds the {@code @FencedJob} methods. */

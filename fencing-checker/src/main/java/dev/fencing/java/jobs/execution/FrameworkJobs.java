@@ -1,10 +1,10 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Method;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Method;
 
 /** Whether a program declares a timer or a listener for a framework. Finding that out reads no method's body. */
 public record FrameworkJobs(boolean exist) {

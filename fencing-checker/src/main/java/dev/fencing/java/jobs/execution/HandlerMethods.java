@@ -1,13 +1,13 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.HandlerNames;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.HandlerNames;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -20,19 +20,19 @@ import java.util.stream.Stream;
  * {@code requestsMayWrite}, so a mistake here would hide a job. {@link Start#REQUEST} is wider, because it accepts no
  * write by itself.
  */
-public final class Handlers {
+public final class HandlerMethods {
 
     private static final Set<Start> MAY_HANDLE = Set.of(Start.REQUEST, Start.NON_JOB, Start.UNKNOWN);
 
     private final CallGraph graph;
     private final Map<Member, Boolean> known = new HashMap<>();
 
-    private Handlers(CallGraph graph) {
+    private HandlerMethods(CallGraph graph) {
         this.graph = graph;
     }
 
-    public static Handlers of(CallGraph graph) {
-        return graph.module().shared(Handlers.class, "", () -> new Handlers(graph));
+    public static HandlerMethods of(CallGraph graph) {
+        return graph.module().shared(HandlerMethods.class, "", () -> new HandlerMethods(graph));
     }
 
     public boolean contains(Member member) {

@@ -1,8 +1,8 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Annotation;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Annotation;
 import java.util.List;
 
 /**

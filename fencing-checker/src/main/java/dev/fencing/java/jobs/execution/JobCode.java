@@ -1,24 +1,24 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.dataflow.EpochFields;
-import dev.fencing.code.dataflow.EpochResults;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.evaluation.EpochFields;
+import dev.fencing.java.flow.evaluation.EpochResults;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class JobCode {
 
     private final CallGraph graph;
     private final ProgramIndex module;
-    private final Roles roles;
+    private final MemberRoles roles;
     private final boolean mayHoldClaims;
     private final Map<Member, Optional<Kind>> entries = new HashMap<>();
     private final IdentityHashMap<Expression, Optional<Kind>> parts = new IdentityHashMap<>();
@@ -64,7 +64,7 @@ public final class JobCode {
     private JobCode(ProgramIndex module) {
         this.module = module;
         this.graph = CallGraph.of(module);
-        this.roles = new Roles(module);
+        this.roles = new MemberRoles(module);
         this.mayHoldClaims = module.hasClaims()
                 || module.files().stream()
                         .anyMatch(file -> SourceText.contains(file, "FencingEpoch")
@@ -221,7 +221,7 @@ public final class JobCode {
     private boolean declaresClaim(Member member) {
         return Permissions.of(module).handles(member)
                 || roles.takesEpoch(member)
-                || Roles.CLAIMS.stream().anyMatch(type -> roles.takes(member, type));
+                || MemberRoles.CLAIMS.stream().anyMatch(type -> roles.takes(member, type));
     }
 
     /** Whether a method takes the application's own lease object, or belongs to an object that has one. */

@@ -1,19 +1,19 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 
 /**
  * Recognises the call by which one scheduled method runs any of the application's jobs, as in
  * {@code handlers.get(name).execute()}. This decides only which method is named as the job, and never whether a write
  * is reported.
  */
-public record Dispatch(CallGraph graph) {
+public record JobDispatch(CallGraph graph) {
 
     /** Whether a call on the way from a job's entry point runs another method that is a job of its own. */
     public boolean runsJob(Member entry, Member caller, Expression at, Member callee) {

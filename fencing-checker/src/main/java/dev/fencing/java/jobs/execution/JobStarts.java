@@ -1,16 +1,16 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -148,7 +148,7 @@ public final class JobStarts {
                 .enclosingClosure(code)
                 .filter(closure -> body.syntax()
                         .consumer(closure)
-                        .filter(call -> Transactions.bindsToThread(body.owner(call), call.name())
+                        .filter(call -> TransactionApis.bindsToThread(body.owner(call), call.name())
                                 || (placements.runsInPlace(body, call) && isInTemplate(body, call)))
                         .isPresent())
                 .isPresent();

@@ -1,10 +1,10 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.Set;
 import java.util.stream.Collectors;
 

@@ -1,13 +1,13 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.ArgumentIndex;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.ReceiverTypes;
-import dev.fencing.code.execution.Links.Link;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.jobs.execution.Links.Link;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.program.calls.ArgumentIndex;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.ReceiverTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Where some {@linkplain Link edges} to a member begin. The implementations of a method share one object for the calls
  * that may reach each of them, so an analysis that visits it once need not visit every pair of a call and a callee.
  */
-public final class Origins {
+public final class LinkOrigins {
 
     /**
      * An edge without its callee.
@@ -41,12 +41,12 @@ public final class Origins {
     private @Nullable ArgumentIndex<Origin> byArguments;
 
     /** There is at least one, and their receivers differ only in their type arguments. */
-    Origins(List<Origin> all) {
+    LinkOrigins(List<Origin> all) {
         this.all = all;
     }
 
-    static Origins of(List<Link> links) {
-        return new Origins(links.stream()
+    static LinkOrigins of(List<Link> links) {
+        return new LinkOrigins(links.stream()
                 .map(link -> new Origin(link.caller(), link.call(), link.places(), link.certain(), 0, StaticType.ANY))
                 .toList());
     }

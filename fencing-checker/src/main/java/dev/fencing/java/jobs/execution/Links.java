@@ -1,27 +1,27 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.Targets;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Fans.Fan;
-import dev.fencing.code.execution.Origins.Origin;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.BatchSteps;
-import dev.fencing.code.library.RequestHandlers;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.mapping.SqlProviders;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.CallFanOut.Fan;
+import dev.fencing.java.jobs.execution.LinkOrigins.Origin;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.BatchSteps;
+import dev.fencing.java.libraries.RequestHandlers;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.CallTargets;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.SqlProviders;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,13 +63,13 @@ public final class Links {
     private final Placements placements;
     private final FrameworkCalls frameworks;
     private final BatchParts batch;
-    private final Fans fans;
+    private final CallFanOut fans;
     private final IdentityHashMap<Method, List<Link>> outgoing = new IdentityHashMap<>();
-    private final Map<String, Map<Member, List<Origins>>> byCalledName = new HashMap<>();
+    private final Map<String, Map<Member, List<LinkOrigins>>> byCalledName = new HashMap<>();
     private final Map<Member, Map<Member, List<Link>>> byHolder = new HashMap<>();
     private final Map<Member, Boolean> overridesNothingOwn = new HashMap<>();
     private final Map<Member, List<Link>> incoming = new HashMap<>();
-    private final Map<Member, List<List<Origins>>> origins = new HashMap<>();
+    private final Map<Member, List<List<LinkOrigins>>> origins = new HashMap<>();
     private final TaskHolders holders;
 
     private Links(CallGraph graph) {
@@ -79,7 +79,7 @@ public final class Links {
         this.frameworks = FrameworkCalls.of(graph);
         this.batch = new BatchParts(graph);
         this.holders = new TaskHolders(graph);
-        this.fans = new Fans(graph);
+        this.fans = new CallFanOut(graph);
     }
 
     public static Links of(CallGraph graph) {
@@ -102,7 +102,7 @@ public final class Links {
     }
 
     /** Returns the callees of those edges, apart from tasks, in lists that other calls may share. */
-    public Stream<Targets> calleesOf(TypedBody body, Expression.Call call) {
+    public Stream<CallTargets> calleesOf(TypedBody body, Expression.Call call) {
         return fans.of(body, call).map(fan -> fans.candidates(body, call, fan));
     }
 
@@ -122,8 +122,8 @@ public final class Links {
     }
 
     /** Returns where the same edges begin, in no particular order. */
-    public List<Origins> origins(Member member) {
-        List<List<Origins>> byName = originsByName(member);
+    public List<LinkOrigins> origins(Member member) {
+        List<List<LinkOrigins>> byName = originsByName(member);
         return byName.size() == 1
                 ? byName.get(0)
                 : byName.stream().flatMap(List::stream).toList();
@@ -149,7 +149,7 @@ public final class Links {
     /** The same, but goes no further than a member that does not pass a test. */
     public Set<Member> above(Stream<Member> members, Predicate<Member> continues) {
         Set<Member> found = new HashSet<>();
-        Set<Origins> visited = new HashSet<>();
+        Set<LinkOrigins> visited = new HashSet<>();
         Deque<Member> pending = members.filter(found::add).collect(Collectors.toCollection(ArrayDeque::new));
         while (!pending.isEmpty()) {
             Member next = pending.pop();
@@ -172,16 +172,16 @@ public final class Links {
                 : Stream.empty();
     }
 
-    private List<List<Origins>> originsByName(Member member) {
+    private List<List<LinkOrigins>> originsByName(Member member) {
         return origins.computeIfAbsent(member, key -> {
-            List<List<Origins>> found = new ArrayList<>();
+            List<List<LinkOrigins>> found = new ArrayList<>();
             for (String name : calledNames(member)) {
                 found.add(byCalledName.computeIfAbsent(name, this::ofCalls).getOrDefault(member, List.of()));
             }
             List<Link> others =
                     Stream.concat(ofTask(member), fromCompiled(member)).toList();
             if (!others.isEmpty()) {
-                found.add(List.of(Origins.of(others)));
+                found.add(List.of(LinkOrigins.of(others)));
             }
             return found;
         });
@@ -206,13 +206,13 @@ public final class Links {
         return names.stream().distinct().toList();
     }
 
-    private Map<Member, List<Origins>> ofCalls(String name) {
-        Map<Member, List<Origins>> found = new HashMap<>();
+    private Map<Member, List<LinkOrigins>> ofCalls(String name) {
+        Map<Member, List<LinkOrigins>> found = new HashMap<>();
         groups(name).forEach((group, sites) -> {
             Site first = sites.get(0);
-            Map<Placement, Origins> byPlace = new EnumMap<>(Placement.class);
+            Map<Placement, LinkOrigins> byPlace = new EnumMap<>(Placement.class);
             for (Member callee : group.fan().callees()) {
-                Origins shared = byPlace.computeIfAbsent(
+                LinkOrigins shared = byPlace.computeIfAbsent(
                         fans.place(first.body(), first.call(), group.fan(), callee),
                         place -> origins(sites, place, group.fan().certain()));
                 found.computeIfAbsent(callee, key -> new ArrayList<>()).add(shared);
@@ -230,7 +230,7 @@ public final class Links {
                         ? Names.simple(Trees.nameOf(body.receiver(call)))
                         : call.name();
                 for (Fan fan : called.equals(name) ? fans.of(body, call).toList() : List.<Fan>of()) {
-                    StaticType receiver = Fans.selectingType(body, call, fan);
+                    StaticType receiver = CallFanOut.selectingType(body, call, fan);
                     Group group = new Group(
                             fan,
                             body.targets(call),
@@ -245,8 +245,8 @@ public final class Links {
         return groups;
     }
 
-    private Origins origins(List<Site> sites, Placement inner, boolean certain) {
-        return new Origins(sites.stream()
+    private LinkOrigins origins(List<Site> sites, Placement inner, boolean certain) {
+        return new LinkOrigins(sites.stream()
                 .map(site -> new Origin(
                         site.body().member(),
                         site.call(),

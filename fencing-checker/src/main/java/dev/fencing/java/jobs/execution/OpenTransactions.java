@@ -1,12 +1,12 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -69,8 +69,8 @@ public record OpenTransactions(CallGraph graph) {
                 .enclosingClosures(code)
                 .filter(closure -> body.syntax()
                         .consumer(closure)
-                        .filter(call -> Transactions.bindsToThread(body.owner(call), call.name())
-                                || Transactions.passesHandle(call.name()))
+                        .filter(call -> TransactionApis.bindsToThread(body.owner(call), call.name())
+                                || TransactionApis.passesHandle(call.name()))
                         .isPresent());
     }
 }

@@ -1,12 +1,12 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.ReceiverTypes;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Links.Link;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.jobs.execution.Links.Link;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.ReceiverTypes;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +14,7 @@ import java.util.Optional;
  * Keeps the class of the receiver along a path. If a base class calls an override on {@code this}, the override's
  * writes count only for the callers whose object may be of the override's class.
  */
-public record Receivers(CallGraph graph) {
+public record PathReceivers(CallGraph graph) {
 
     /**
      * The object whose method an edge runs.

@@ -1,12 +1,12 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
 /** Whether a call passes the proxy of a bean, so that annotations such as {@code @Transactional} take effect. */
-public enum Passage {
+public enum ProxyPassage {
     ALWAYS,
     NEVER,
     UNKNOWN;
 
-    static Passage provedIf(boolean hasEvidence) {
+    static ProxyPassage provedIf(boolean hasEvidence) {
         return hasEvidence ? ALWAYS : UNKNOWN;
     }
 
@@ -18,7 +18,7 @@ public enum Passage {
         return this != ALWAYS;
     }
 
-    public Passage join(Passage other) {
+    public ProxyPassage join(ProxyPassage other) {
         return this == other ? this : UNKNOWN;
     }
 }

@@ -1,23 +1,23 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.Frameworks;
-import dev.fencing.code.library.RequestHandlers;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Usages;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.Frameworks;
+import dev.fencing.java.libraries.RequestHandlers;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class ProxyTracer {
     }
 
     /** Answers for a call that names its callee. */
-    public Passage ofCall(Member caller, Expression.Call call, Member callee) {
+    public ProxyPassage ofCall(Member caller, Expression.Call call, Member callee) {
         TypedBody body = graph.body(caller);
         boolean isUnbound = body.syntax().isReference(call)
                 && body.types().isStatic(call)
@@ -57,28 +57,28 @@ public final class ProxyTracer {
                 || callee.method().isPrivate()
                 || call.name().equals(BodySyntax.CONSTRUCTOR)) {
             // A default method of a repository runs on the proxy.
-            return mayWeave() || caller.in().isInterface() ? Passage.UNKNOWN : Passage.NEVER;
+            return mayWeave() || caller.in().isInterface() ? ProxyPassage.UNKNOWN : ProxyPassage.NEVER;
         } else if (!callee.hasBody() || isImplementedByLibrary(callee)) {
-            return Passage.ALWAYS;
+            return ProxyPassage.ALWAYS;
         }
-        return Passage.provedIf(!callee.method().isFinal()
+        return ProxyPassage.provedIf(!callee.method().isFinal()
                 && receivers.computeIfAbsent(call, key -> origins(caller, body.receiver(call))).stream()
                         .allMatch(origin -> isProxy(origin, callee.className())));
     }
 
     /** Answers for any edge. A library calls a task on the object that it was given, and a listener on the bean. */
-    public Passage ofLink(Links.Link link) {
+    public ProxyPassage ofLink(Links.Link link) {
         if (graph.body(link.caller()).targets(link.call()).contains(link.callee())) {
             return ofCall(link.caller(), link.call(), link.callee());
         }
         return ThreadTransactions.eventMethods().contains(link.call().name())
                 ? ofEntry(link.callee())
-                : Passage.provedIf(!link.callee().method().isFinal()
+                : ProxyPassage.provedIf(!link.callee().method().isFinal()
                         && !objects.mayExist(link.callee().className()));
     }
 
     /** Answers for a call by a framework, or by code that is out of view. */
-    public Passage ofEntry(Member method) {
+    public ProxyPassage ofEntry(Member method) {
         String name = method.method().name();
         boolean isCalledOnBean = graph.methodAnnotations(method)
                 .anyMatch(each -> BackgroundWork.isSchedule(each)
@@ -89,17 +89,17 @@ public final class ProxyTracer {
                 || isInjection(method)
                 || module.withSupertypes(method.className()).stream()
                         .anyMatch(type -> Frameworks.isLifecycleMethod(Names.simple(type), name));
-        return Passage.provedIf(!isPartOfLifecycle
+        return ProxyPassage.provedIf(!isPartOfLifecycle
                 && !method.method().isFinal()
                 && (isCalledOnBean || !objects.mayExist(method.className())));
     }
 
     /** Answers for all calls of a method together. */
-    public Passage ofAllCalls(Member method) {
+    public ProxyPassage ofAllCalls(Member method) {
         return Stream.concat(
                         Links.of(graph).to(method).stream().map(this::ofLink),
                         EntryPoints.of(graph).of(method).map(any -> ofEntry(method)).stream())
-                .reduce(Passage::join)
+                .reduce(ProxyPassage::join)
                 .orElseGet(() -> ofEntry(method));
     }
 

@@ -1,14 +1,14 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,11 +43,11 @@ record Qualifiers(CallGraph graph) {
         }
 
         /** Whether it selects a bean that has these names and qualifiers. */
-        Match selects(List<String> names, List<Qualifier> ofBean) {
+        UncertainMatch selects(List<String> names, List<Qualifier> ofBean) {
             if (ofBean.contains(this) || (values.size() == 1 && names.contains(values.getOrDefault(VALUE, "")))) {
-                return Match.ALWAYS;
+                return UncertainMatch.ALWAYS;
             }
-            return ofBean.stream().anyMatch(this::mayEqual) ? Match.MAYBE : Match.NEVER;
+            return ofBean.stream().anyMatch(this::mayEqual) ? UncertainMatch.MAYBE : UncertainMatch.NEVER;
         }
 
         /** An element that one of the two leaves out has its default, which may be the other's value. */

@@ -1,19 +1,19 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.PlatformClasses;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.PlatformClasses;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -135,7 +135,7 @@ public record SecondCallers(CallGraph graph) {
     }
 
     private boolean mayHave(Member member, List<StaticType> erased) {
-        Methods methods = graph.module().methods();
+        MethodLookup methods = graph.module().methods();
         List<StaticType> own = methods.parameters(methods.callee(member));
         return own.size() == erased.size()
                 && IntStream.range(0, own.size()).allMatch(i -> mayBeSame(own.get(i), erased.get(i), member));

@@ -1,20 +1,20 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.Branches;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.ClaimCallers;
-import dev.fencing.code.types.FreshValues;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.types.FreshValues;
+import dev.fencing.java.program.types.MethodsLeadingToClaims;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.BranchPositions;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -69,13 +69,13 @@ public record SharedTickets(CallGraph graph) {
     }
 
     private boolean mayClaim(TypedBody body, Expression.Call call) {
-        return ClaimCallers.of(graph.module()).has(call.name())
+        return MethodsLeadingToClaims.of(graph.module()).has(call.name())
                 && below(body, call)
                         .anyMatch(each -> graph.module().methods().callee(each).claims());
     }
 
     private static boolean mayFollow(BodySyntax syntax, Expression first, Expression second) {
-        if (Branches.areAlternatives(syntax, first.span(), second.span())) {
+        if (BranchPositions.areAlternatives(syntax, first.span(), second.span())) {
             return false;
         }
         // if (isAsynchronous) { submit(ticket); return; }
@@ -97,7 +97,7 @@ public record SharedTickets(CallGraph graph) {
     }
 
     private boolean startsTask(Member method) {
-        if (!ClaimCallers.of(graph.module()).has(method.method().name())) {
+        if (!MethodsLeadingToClaims.of(graph.module()).has(method.method().name())) {
             return false;
         }
         Placements placements = Placements.of(graph);
@@ -111,7 +111,7 @@ public record SharedTickets(CallGraph graph) {
                 body.targets(call),
                 each -> Links.of(graph).from(each).stream()
                         .map(Links.Link::callee)
-                        .filter(callee -> ClaimCallers.of(graph.module())
+                        .filter(callee -> MethodsLeadingToClaims.of(graph.module())
                                 .has(callee.method().name())))
                 .stream();
     }

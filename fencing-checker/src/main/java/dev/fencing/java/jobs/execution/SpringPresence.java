@@ -1,12 +1,12 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.Frameworks;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.SourceText;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.Frameworks;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.scope.SourceText;
 
 /**
  * Finds code that runs without Spring, where {@code @FencedJob} does nothing. That a module lacks Spring does not show

@@ -1,4 +1,4 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
 /** How a path of calls begins. */
 public enum Start {
@@ -12,7 +12,7 @@ public enum Start {
     NON_JOB,
     /** Code that seems to run for a request. */
     REQUEST,
-    /** One of the {@link Handlers}, on a path to a table that requests may write. */
+    /** One of the {@link HandlerMethods}, on a path to a table that requests may write. */
     HANDLER,
     /** A listener whose event Spring may publish for an aggregate, or deliver on any thread. */
     EVENT,

@@ -1,12 +1,12 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.BatchSteps;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.java.libraries.BatchSteps;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
 import java.util.stream.Stream;
 
 /** Finds the methods and closures that a batch step calls in its own transaction. */

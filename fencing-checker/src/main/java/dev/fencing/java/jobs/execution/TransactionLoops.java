@@ -1,19 +1,19 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +82,7 @@ public final class TransactionLoops {
     }
 
     private Stream<Commit> by(TypedBody body, Expression.Call call) {
-        if (Transactions.bindsToThread(body.owner(call), call.name())) {
+        if (TransactionApis.bindsToThread(body.owner(call), call.name())) {
             return templates.joinsOrCommits(body.member(), body.receiver(call))
                     ? Stream.of(new Commit(body.member(), Kind.TEMPLATE, Optional.empty()))
                     : Stream.empty();
@@ -116,7 +116,7 @@ public final class TransactionLoops {
                 .enclosingClosures(code)
                 .anyMatch(closure -> body.syntax()
                         .consumer(closure)
-                        .filter(call -> Transactions.bindsToThread(body.owner(call), call.name())
+                        .filter(call -> TransactionApis.bindsToThread(body.owner(call), call.name())
                                 || body.targets(call).stream()
                                         .anyMatch(callee -> (!Trees.isItself(body.receiver(call))
                                                         && declared.of(callee).isPresent())
@@ -129,7 +129,7 @@ public final class TransactionLoops {
         TypedBody body = graph.body(member);
         return Stream.concat(Stream.of(use), body.syntax().enclosingClosures(use))
                 .flatMap(each -> body.syntax().consumer(each).stream())
-                .anyMatch(call -> Transactions.bindsToThread(body.owner(call), call.name()));
+                .anyMatch(call -> TransactionApis.bindsToThread(body.owner(call), call.name()));
     }
 
     /** Whether code is in a loop, or in a callback that a method of the application calls in one. */

@@ -1,15 +1,15 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.library.TransactionSettings;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Exceptions;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.libraries.TransactionSettings;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,7 +26,7 @@ public record TransactionalAnnotation(Annotation annotation) {
 
     /** Returns nothing for an annotation of another type. */
     public static Optional<TransactionalAnnotation> of(Annotation annotation) {
-        return annotation.is(Transactions.ANNOTATION)
+        return annotation.is(TransactionApis.ANNOTATION)
                 ? Optional.of(new TransactionalAnnotation(annotation))
                 : Optional.empty();
     }

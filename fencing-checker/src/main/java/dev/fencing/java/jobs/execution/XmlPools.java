@@ -1,6 +1,6 @@
-package dev.fencing.code.execution;
+package dev.fencing.java.jobs.execution;
 
-import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex;
 import java.util.Set;
 
 /** The names of the pools that a build declares in Spring's XML files. Nothing else is known about those files. */

@@ -1,15 +1,15 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.Bean;
-import dev.fencing.code.execution.BeanSelection;
-import dev.fencing.code.execution.BeanSelection.Selected;
-import dev.fencing.code.execution.Beans;
-import dev.fencing.code.execution.InjectionPoint;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.StaticType;
+import dev.fencing.java.jobs.execution.Bean;
+import dev.fencing.java.jobs.execution.BeanSelection;
+import dev.fencing.java.jobs.execution.BeanSelection.Selected;
+import dev.fencing.java.jobs.execution.Beans;
+import dev.fencing.java.jobs.execution.InjectionPoint;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.StaticType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
 
 /** The rules for a write of an entity, which generic code leaves to the call that tells the entity. */
 public interface CallRules {

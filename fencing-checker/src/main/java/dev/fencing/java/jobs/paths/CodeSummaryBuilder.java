@@ -1,22 +1,22 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.result.Results;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -30,23 +30,23 @@ import java.util.stream.Stream;
  * Tells a baseline what the code at a finding or a write does. That is its SQL, with the code that computes any part of
  * it. If a library generates the SQL, it is the call of that library.
  */
-public final class CodeSummaries {
+public final class CodeSummaryBuilder {
 
     private final CallGraph graph;
     private final IdentityHashMap<BodySyntax, NavigableMap<Integer, List<Expression>>> expressions =
             new IdentityHashMap<>();
 
-    private CodeSummaries(CallGraph graph) {
+    private CodeSummaryBuilder(CallGraph graph) {
         this.graph = graph;
     }
 
-    public static CodeSummaries of(CallGraph graph) {
-        return graph.module().shared(CodeSummaries.class, "", () -> new CodeSummaries(graph));
+    public static CodeSummaryBuilder of(CallGraph graph) {
+        return graph.module().shared(CodeSummaryBuilder.class, "", () -> new CodeSummaryBuilder(graph));
     }
 
     /** Adds a summary to each finding in a member. A finding about paths has those of its writes instead. */
     public CheckResult addTo(CheckResult result, SourceFile file) {
-        return Results.map(result, each -> each.evidence().paths().isPresent() ? each : summarised(each, file));
+        return ResultFilters.map(result, each -> each.evidence().paths().isPresent() ? each : summarised(each, file));
     }
 
     /** Summarises a write. The calls that lead to it may pass parts of its statement. */

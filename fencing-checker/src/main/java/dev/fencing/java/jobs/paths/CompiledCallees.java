@@ -1,13 +1,13 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Links.Link;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.resolve.Member;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Links.Link;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class CompiledCallees {
 
     private final CallGraph graph;
-    private final Roles roles;
+    private final MemberRoles roles;
     private final Predicate<Member> mayReach;
     private final boolean followsAll;
     private @Nullable Set<Member> belowJobCode;
@@ -30,7 +30,7 @@ final class CompiledCallees {
     CompiledCallees(OrmAnalysis orm, Predicate<Member> mayReach) {
         this.mayReach = mayReach;
         this.graph = orm.graph();
-        this.roles = new Roles(graph.module());
+        this.roles = new MemberRoles(graph.module());
         this.followsAll = orm.hasTransactionFence();
     }
 

@@ -1,6 +1,6 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex;
 import java.util.Set;
 
 /**

@@ -1,13 +1,13 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.paths.Reach.Cover;
-import dev.fencing.code.paths.Reach.Verdict;
-import dev.fencing.code.resolve.Member;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.Reach.Cover;
+import dev.fencing.java.jobs.paths.Reach.Verdict;
+import dev.fencing.java.program.resolve.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * <p>The rules only decide where a path is reported, never whether it is.
  */
-public final class Remedies {
+public final class FindingPlacement {
 
     /**
      * If entry points in more files than this pass through one place, the place is reported instead of each of them.
@@ -41,17 +41,17 @@ public final class Remedies {
     public static final Set<Start> NO_JOB = Set.of(Start.REQUEST, Start.EVENT, Start.UNKNOWN, Start.ESCAPED);
 
     private final Paths paths;
-    private final Contexts contexts;
+    private final CallContexts contexts;
     private final EntryPoints entries;
-    private final Roles roles;
+    private final MemberRoles roles;
     private final Set<PathStep.Key> moved = new HashSet<>();
     private final Map<Member, List<ReportedPath>> routes = new HashMap<>();
 
-    public Remedies(OrmAnalysis orm, Paths paths) {
+    public FindingPlacement(OrmAnalysis orm, Paths paths) {
         this.paths = paths;
         this.contexts = orm.scopes();
         this.entries = EntryPoints.of(orm.graph());
-        this.roles = new Roles(orm.graph().module());
+        this.roles = new MemberRoles(orm.graph().module());
         List<ReportedPath> all =
                 paths.checkedMembers().flatMap(this::beginningIn).toList();
         toTransactions(all);
@@ -116,7 +116,7 @@ public final class Remedies {
                 && !call.reach().isCovered()
                 && roles.fencedWrite(call.callee()).isEmpty()
                 && (call.reach().cover() == Cover.NONE || !roles.isJob(call.callee()));
-        move(all, this::needsWriter, above, Remedies::ifMany);
+        move(all, this::needsWriter, above, FindingPlacement::ifMany);
         move(all, this::needsWriter, above.and((step, call) -> !hasProperCallers(call)), found -> found);
     }
 
@@ -149,7 +149,7 @@ public final class Remedies {
                 this::isOneOfMany,
                 (step, call) -> isAboveWrite(call)
                         && call.reach().isCovered() == step.reach().isCovered(),
-                Remedies::ifMany);
+                FindingPlacement::ifMany);
     }
 
     /**
@@ -167,7 +167,7 @@ public final class Remedies {
                 .filter(route -> !areMoved(route.first()))
                 .filter(wanted)
                 .toList();
-        List<List<ReportedPath>> stops = new Descent(paths, candidates, passes).routes();
+        List<List<ReportedPath>> stops = new PathDescent(paths, candidates, passes).routes();
         Map<PathStep.Key, Integer> refusals = new HashMap<>();
         for (List<ReportedPath> found : stops) {
             found.forEach(route -> refusals.merge(route.first().key(), 1, Integer::sum));

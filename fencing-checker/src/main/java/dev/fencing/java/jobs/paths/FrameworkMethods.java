@@ -1,30 +1,30 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.DatabaseTypes;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.library.Conventions;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.library.SqlAnnotations;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
-import dev.fencing.code.paths.CallSubjects.Subject;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Repositories;
-import dev.fencing.rule.classify.SqlShapes;
+import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.paths.CallSubjects.Subject;
+import dev.fencing.java.libraries.Conventions;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.libraries.SqlAnnotations;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.DatabaseTypes;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sqlrules.classify.SqlShapes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -234,7 +234,7 @@ final class FrameworkMethods {
         Known in = module.signature(type).orElseThrow();
         if (new MapperInterfaces(module).isMapper(in)) {
             // javac reads no mapper files. Only a generic mapper has statements that are in none.
-            return View.of(module) == View.WHOLE_BUILD
+            return BuildVisibility.of(module) == BuildVisibility.WHOLE_BUILD
                     && !method.isCompiled()
                     && new Repositories(module).isWriter(type);
         }
@@ -255,7 +255,7 @@ final class FrameworkMethods {
                 .flatMap(types -> types)
                 .filter(each -> isOfLibrary(each)
                         && !each.startsWith("dev.fencing.")
-                        && !each.endsWith(Transactions.ANNOTATION));
+                        && !each.endsWith(TransactionApis.ANNOTATION));
     }
 
     /** The JDK counts as a library only in {@code java.sql}, because its other packages reach no database. */

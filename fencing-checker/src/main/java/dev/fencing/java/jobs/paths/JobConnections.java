@@ -1,15 +1,15 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 
 /** Tells whether only fenced jobs run a statement, on the pool of their lease. An insert then needs no claim check. */
-public record JobConnections(CallGraph graph, Contexts contexts) {
+public record JobConnections(CallGraph graph, CallContexts contexts) {
 
     public boolean cover(Member member, Expression statement) {
         if (!member.hasBody()) {

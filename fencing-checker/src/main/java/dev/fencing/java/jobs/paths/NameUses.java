@@ -1,17 +1,17 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.rule.NamedWrite.Kind;
-import dev.fencing.rule.NamedWrite.Name;
+import dev.fencing.finding.NamedWrite.Kind;
+import dev.fencing.finding.NamedWrite.Name;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -158,7 +158,7 @@ final class NameUses {
                         .flatMap(prefix -> in.type().fields().stream()
                                 .filter(field ->
                                         relaxed(prefix + "." + field.name()).equals(relaxed(key))))
-                        .flatMap(field -> Holders.of(graph).reads(new KnownField(in, field))));
+                        .flatMap(field -> ObjectHolders.of(graph).reads(new KnownField(in, field))));
     }
 
     private static Stream<KnownField> injectedFields(Known in) {

@@ -1,16 +1,16 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.table.TableName;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.TableName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 final class NonJobCoverage {
 
     private final CallGraph graph;
-    private final Roles roles;
+    private final MemberRoles roles;
     private final TypeArguments types;
     private final Map<String, Boolean> withWriters = new HashMap<>();
 
     NonJobCoverage(CallGraph graph, TypeArguments types) {
         this.graph = graph;
-        this.roles = new Roles(graph.module());
+        this.roles = new MemberRoles(graph.module());
         this.types = types;
     }
 

@@ -1,21 +1,21 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.BeanMethods;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.library.BatchSteps;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.types.Usages;
+import dev.fencing.java.jobs.execution.BeanMethods;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.libraries.BatchSteps;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the expressions that read a field, or that get a bean or an object of some class. */
-final class Holders {
+final class ObjectHolders {
 
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -35,14 +35,14 @@ final class Holders {
     private final Map<String, List<Mention>> reads = new HashMap<>();
     private final Map<String, List<Mention>> ofEnums = new HashMap<>();
 
-    private Holders(CallGraph graph) {
+    private ObjectHolders(CallGraph graph) {
         this.graph = graph;
         this.module = graph.module();
         this.beans = BeanMethods.of(graph);
     }
 
-    static Holders of(CallGraph graph) {
-        return graph.module().shared(Holders.class, "", () -> new Holders(graph));
+    static ObjectHolders of(CallGraph graph) {
+        return graph.module().shared(ObjectHolders.class, "", () -> new ObjectHolders(graph));
     }
 
     /** An enum's constant may also come from outside the code, as a setting or a column does. */

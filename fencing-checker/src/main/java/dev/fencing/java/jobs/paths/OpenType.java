@@ -1,4 +1,4 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
 import java.util.List;
 import java.util.OptionalInt;

@@ -1,14 +1,14 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -33,22 +33,23 @@ record PackageScans(CallGraph graph, Known in) {
 
     /** Two scans often divide one package by a marker. A filter that is not understood keeps the type. */
     private boolean passesFilters(Annotation scan, Known type) {
-        List<Match> included = filters(scan, "includeFilters", type).toList();
-        return filters(scan, "excludeFilters", type).noneMatch(each -> each == Match.ALWAYS)
-                && (included.isEmpty() || included.stream().anyMatch(each -> each != Match.NEVER));
+        List<UncertainMatch> included = filters(scan, "includeFilters", type).toList();
+        return filters(scan, "excludeFilters", type).noneMatch(each -> each == UncertainMatch.ALWAYS)
+                && (included.isEmpty() || included.stream().anyMatch(each -> each != UncertainMatch.NEVER));
     }
 
-    private Stream<Match> filters(Annotation scan, String element, Known type) {
+    private Stream<UncertainMatch> filters(Annotation scan, String element, Known type) {
         return scan.value(element).stream()
                 .flatMap(value -> Trees.elements(value).stream())
-                .map(each ->
-                        each instanceof Expression.Annotated filter ? matches(filter.annotation(), type) : Match.MAYBE);
+                .map(each -> each instanceof Expression.Annotated filter
+                        ? matches(filter.annotation(), type)
+                        : UncertainMatch.MAYBE);
     }
 
-    private Match matches(Annotation filter, Known type) {
+    private UncertainMatch matches(Annotation filter, Known type) {
         List<String> kind = Attribute.constants(filter, "type");
         if (!Set.of("ANNOTATION", "ASSIGNABLE_TYPE").containsAll(kind)) {
-            return Match.MAYBE;
+            return UncertainMatch.MAYBE;
         }
         ProgramIndex module = graph.module();
         boolean matches = Stream.of("value", "classes")
@@ -56,7 +57,7 @@ record PackageScans(CallGraph graph, Known in) {
                 .anyMatch(marker -> module.isSubtype(type.type().qualifiedName(), module.qualified(marker, in))
                         || graph.withMetaAnnotations(type, type.type().annotations())
                                 .anyMatch(each -> each.is(Names.simple(marker))));
-        return matches ? Match.ALWAYS : Match.NEVER;
+        return matches ? UncertainMatch.ALWAYS : UncertainMatch.NEVER;
     }
 
     Stream<String> packages(Expression value) {

@@ -1,4 +1,4 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows routes down towards their writes, as far as a test allows. It is linear for each step at which they stop. */
-final class Descent {
+final class PathDescent {
 
     /** A step, and the next one on the way to where the search started. */
     private record Trail(PathStep step, @Nullable Trail next) {
@@ -31,7 +31,7 @@ final class Descent {
     private final List<PathStep> stops = new ArrayList<>();
 
     /** {@code passes} is whether the callee of a step is a better place for the finding. */
-    Descent(Paths paths, List<ReportedPath> routes, BiPredicate<PathStep, PathStep.Call> passes) {
+    PathDescent(Paths paths, List<ReportedPath> routes, BiPredicate<PathStep, PathStep.Call> passes) {
         routes.forEach(route -> beginnings.put(route.first().key(), route));
         Set<PathStep.Key> seen = new HashSet<>();
         Deque<PathStep> pending =

@@ -1,10 +1,10 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
 
 /**

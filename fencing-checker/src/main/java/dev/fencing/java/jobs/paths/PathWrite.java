@@ -1,12 +1,12 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,28 +1,28 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Handlers;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Links.Link;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.SecondCallers;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.paths.Reach.Cover;
-import dev.fencing.code.paths.Reach.Verdict;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.HandlerMethods;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Links.Link;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.jobs.execution.SecondCallers;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.Reach.Cover;
+import dev.fencing.java.jobs.paths.Reach.Verdict;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -80,7 +80,7 @@ public final class Paths {
             .thenComparing(each -> each.open().map(OpenType::toString).orElse(""));
 
     private final CallGraph graph;
-    private final Contexts contexts;
+    private final CallContexts contexts;
     private final CallRules rules;
     private final Supplier<Stream<Member>> writing;
     private @Nullable Set<Member> above;
@@ -247,7 +247,7 @@ public final class Paths {
     private Optional<Start> entry(Member member, Reach reach) {
         if (reach.table().requestsMayWrite()
                 && reach.staysWithCaller()
-                && Handlers.of(graph).contains(member)) {
+                && HandlerMethods.of(graph).contains(member)) {
             return Optional.of(Start.HANDLER);
         }
         return EntryPoints.of(graph)
@@ -265,7 +265,7 @@ public final class Paths {
             return Optional.empty();
         }
         Optional<Start> start = secondCallers.computeIfAbsent(member, this::ofSecondCaller);
-        return start.isPresent() && contexts.of(member).stream().anyMatch(Contexts.Context::inRequest)
+        return start.isPresent() && contexts.of(member).stream().anyMatch(CallContexts.Context::inRequest)
                 ? start
                 : Optional.empty();
     }
@@ -456,7 +456,7 @@ public final class Paths {
         }
         return contexts.at(member, step.at()).stream()
                 .filter(each -> !each.foreign() && each.reason(reach.table()).isEmpty())
-                .map(Contexts.Context::start)
+                .map(CallContexts.Context::start)
                 .filter(start -> start == Start.REQUEST || start == Start.UNKNOWN)
                 .min(Comparator.naturalOrder())
                 .map(start -> unknown ? start : Start.UNKNOWN);
@@ -470,7 +470,7 @@ public final class Paths {
                 || !contexts.isChecked(step.member())) {
             return false;
         }
-        Set<Contexts.Context> all = contexts.at(step.member(), step.at());
+        Set<CallContexts.Context> all = contexts.at(step.member(), step.at());
         return !all.isEmpty() && all.stream().allMatch(each -> each.start().hasClaim());
     }
 

@@ -1,18 +1,18 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Bean;
-import dev.fencing.code.execution.BeanMethods;
-import dev.fencing.code.execution.BeanSelection;
-import dev.fencing.code.execution.Beans;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.Bean;
+import dev.fencing.java.jobs.execution.BeanMethods;
+import dev.fencing.java.jobs.execution.BeanSelection;
+import dev.fencing.java.jobs.execution.Beans;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -28,22 +28,22 @@ import java.util.stream.Stream;
  */
 record PoolBeans(CallGraph graph, BeanMethods beans) {
 
-    Match isOnOtherPool(Member factory) {
+    UncertainMatch isOnOtherPool(Member factory) {
         PoolTracer tracer = PoolTracer.of(graph).in(factory);
         if (graph.results(factory).allMatch(each -> tracer.otherPool(each).isEmpty())) {
-            return Match.NEVER;
+            return UncertainMatch.NEVER;
         }
         Optional<Set<Member>> given = poolsOf(factory);
         if (given.isEmpty()) {
-            return Match.MAYBE;
+            return UncertainMatch.MAYBE;
         } else if (given.get().isEmpty()) {
             // The factory makes its own pool, which the runtime never sees.
-            return Match.ALWAYS;
+            return UncertainMatch.ALWAYS;
         }
         BeanSelection selection = BeanSelection.of(graph);
         if (selection.isLeftToBoot(factory.in(), DataSources.POOL)) {
             // Boot's own pool always exists, and is made from no other.
-            return Match.ALWAYS;
+            return UncertainMatch.ALWAYS;
         }
         List<Bean> candidates = selection.any(factory.in(), DataSources.POOL).beans().stream()
                 .filter(Bean::isDefaultCandidate)
@@ -56,14 +56,14 @@ record PoolBeans(CallGraph graph, BeanMethods beans) {
                     && pools.stream()
                             .allMatch(one ->
                                     pools.stream().allMatch(other -> one.equals(other) || !existsWith(one, other)));
-            return areAlternatives ? Match.NEVER : Match.MAYBE;
+            return areAlternatives ? UncertainMatch.NEVER : UncertainMatch.MAYBE;
         }
         boolean sharesNone = ofJob.stream()
                 .allMatch(pool -> poolsOf(pool)
                         .filter(parts -> Collections.disjoint(parts, given.get()))
                         .isPresent());
         boolean existsAlways = ofJob.stream().anyMatch(pool -> existsWith(pool, factory));
-        return sharesNone && existsAlways ? Match.ALWAYS : Match.MAYBE;
+        return sharesNone && existsAlways ? UncertainMatch.ALWAYS : UncertainMatch.MAYBE;
     }
 
     private List<Member> pools() {

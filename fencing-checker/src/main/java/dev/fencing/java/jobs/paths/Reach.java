@@ -1,7 +1,7 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.execution.Start;
-import dev.fencing.table.FencedTable;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.Optional;
 
 /**

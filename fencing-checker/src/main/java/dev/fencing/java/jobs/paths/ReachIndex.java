@@ -1,9 +1,9 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.Links.Link;
-import dev.fencing.code.execution.Receivers;
-import dev.fencing.code.resolve.TypeIndex;
+import dev.fencing.java.jobs.execution.Links.Link;
+import dev.fencing.java.jobs.execution.PathReceivers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.TypeIndex;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -43,11 +43,11 @@ final class ReachIndex {
         return writes == source;
     }
 
-    /** Leaves out only writes that {@link Receivers#narrow} rules out for an edge. */
+    /** Leaves out only writes that {@link PathReceivers#narrow} rules out for an edge. */
     List<Reach> candidates(Link link) {
         return !hasReceivers
                 ? all
-                : new Receivers(graph)
+                : new PathReceivers(graph)
                         .bound(link)
                         .map(type -> TypeIndex.select(all, byReceiver.related(type)))
                         .orElse(all);

@@ -1,20 +1,20 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.Bean;
-import dev.fencing.code.execution.BeanMethods;
-import dev.fencing.code.execution.Beans;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
+import dev.fencing.java.jobs.execution.Bean;
+import dev.fencing.java.jobs.execution.BeanMethods;
+import dev.fencing.java.jobs.execution.Beans;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class SessionFactories {
 
     /** A bean method, or a scan that names an undeclared bean. */
-    public record Factory(Known in, Span at, String name, Match isOnOtherPool) {}
+    public record Factory(Known in, Span at, String name, UncertainMatch isOnOtherPool) {}
 
     private record Library(String scan, List<String> references, Pattern beanTypes) {}
 
@@ -81,7 +81,8 @@ public final class SessionFactories {
     }
 
     public static boolean areOnOtherPool(List<Factory> factories) {
-        return !factories.isEmpty() && factories.stream().allMatch(each -> each.isOnOtherPool() == Match.ALWAYS);
+        return !factories.isEmpty()
+                && factories.stream().allMatch(each -> each.isOnOtherPool() == UncertainMatch.ALWAYS);
     }
 
     /**
@@ -91,18 +92,21 @@ public final class SessionFactories {
      */
     public List<Factory> ofChange(Member member, String entity) {
         List<Factory> all = of(entity);
-        if (all.stream().allMatch(each -> each.isOnOtherPool() == Match.NEVER)) {
+        if (all.stream().allMatch(each -> each.isOnOtherPool() == UncertainMatch.NEVER)) {
             return all;
         }
-        boolean isOfDefault = all.stream().anyMatch(each -> each.isOnOtherPool() == Match.NEVER)
+        boolean isOfDefault = all.stream().anyMatch(each -> each.isOnOtherPool() == UncertainMatch.NEVER)
                 || defaults(beans(JPA).toList())
-                        .allMatch(bean -> judge(bean).isOnOtherPool() == Match.NEVER && mayManage(bean, entity));
-        return switch (isOfDefault ? new TransactionManagers(graph, beans).isOtherUsed(member) : Match.ALWAYS) {
+                        .allMatch(
+                                bean -> judge(bean).isOnOtherPool() == UncertainMatch.NEVER && mayManage(bean, entity));
+        return switch (isOfDefault
+                ? new TransactionManagers(graph, beans).isOtherUsed(member)
+                : UncertainMatch.ALWAYS) {
             case ALWAYS -> all;
             case MAYBE ->
                 all.stream()
-                        .filter(each -> each.isOnOtherPool() != Match.NEVER)
-                        .map(each -> new Factory(each.in(), each.at(), each.name(), Match.MAYBE))
+                        .filter(each -> each.isOnOtherPool() != UncertainMatch.NEVER)
+                        .map(each -> new Factory(each.in(), each.at(), each.name(), UncertainMatch.MAYBE))
                         .toList();
             case NEVER -> List.of();
         };
@@ -189,7 +193,8 @@ public final class SessionFactories {
 
     private Stream<Factory> named(Scan scan) {
         if (!beans.isDeclared(scan.factory())) {
-            Match isOther = DataSources.isDefaultBean(scan.factory()) ? Match.NEVER : Match.MAYBE;
+            UncertainMatch isOther =
+                    DataSources.isDefaultBean(scan.factory()) ? UncertainMatch.NEVER : UncertainMatch.MAYBE;
             return Stream.of(new Factory(scan.in(), scan.annotation().span(), scan.factory(), isOther));
         }
         return beans.all().stream()

@@ -1,22 +1,22 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.DatabaseTypes;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.BatchParts;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.library.BatchSteps;
-import dev.fencing.code.library.Conventions;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.jobs.execution.BatchParts;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.libraries.BatchSteps;
+import dev.fencing.java.libraries.Conventions;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.DatabaseTypes;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 
 /** Tells what one call does with a statement that it gets as an argument or, at position -1, as its receiver. */

@@ -1,25 +1,25 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Conventions;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Usages;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Conventions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * makes from it, such as a statement object or a map, stands for it. Each expression is visited once for each calling
  * site.
  */
-final class Runners {
+final class StatementFollower {
 
     private record Key(String className, Span at, Class<?> kind) {}
 
@@ -78,7 +78,7 @@ final class Runners {
     private static final int MAX_VISITS = 1_000;
 
     private final CallGraph graph;
-    private final Holders holders;
+    private final ObjectHolders holders;
     private final StatementCalls effects;
     private final Deque<Value> pending = new ArrayDeque<>();
     private final Set<Visit> seen = new HashSet<>();
@@ -94,9 +94,9 @@ final class Runners {
     private boolean complete = true;
 
     /** {@code elsewhere} is whether the statement is in another file, so that the start has no write of its own. */
-    Runners(CallGraph graph, Mention start, boolean elsewhere) {
+    StatementFollower(CallGraph graph, Mention start, boolean elsewhere) {
         this.graph = graph;
-        this.holders = Holders.of(graph);
+        this.holders = ObjectHolders.of(graph);
         this.effects = new StatementCalls(graph);
         Value first = new Value(start, "", elsewhere, null);
         if (start.at() instanceof Expression.Call call && !elsewhere) {

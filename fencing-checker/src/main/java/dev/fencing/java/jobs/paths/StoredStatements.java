@@ -1,26 +1,26 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.BatchParts;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.BatchSteps;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.CallPaths.Place;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.NamedWrite;
-import dev.fencing.rule.NamedWrite.Kind;
-import dev.fencing.rule.NamedWrite.Name;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.CallPaths.Place;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.NamedWrite;
+import dev.fencing.finding.NamedWrite.Kind;
+import dev.fencing.finding.NamedWrite.Name;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.BatchParts;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.libraries.BatchSteps;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -116,7 +116,7 @@ public final class StoredStatements {
     }
 
     private void ofCode(Member member, PathWrite write) {
-        Runners runners = new Runners(graph, new Mention(member, write.at()), false);
+        StatementFollower runners = new StatementFollower(graph, new Mention(member, write.at()), false);
         if (!runners.runsOnlyInPlace()) {
             storing.add(member.in().file().path());
         }
@@ -151,7 +151,7 @@ public final class StoredStatements {
                 member.className(),
                 member.in().type().name(),
                 member.in().file().text(),
-                at.in(CodeSummaries.of(graph).of(member, write, List.of())));
+                at.in(CodeSummaryBuilder.of(graph).of(member, write, List.of())));
     }
 
     /** The statement of a mapper's method can also be run by its id. */
@@ -161,7 +161,7 @@ public final class StoredStatements {
         }
         String id = method.className() + "." + method.method().name();
         names().values(new Name(Kind.MAPPER_STATEMENT, id)).forEach(use -> {
-            Runners runners = new Runners(graph, use, true);
+            StatementFollower runners = new StatementFollower(graph, use, true);
             for (Mention call : runners.calls()) {
                 List<PathWrite> known = writes.getOrDefault(call.member(), List.of());
                 if (known.stream()
@@ -180,9 +180,9 @@ public final class StoredStatements {
                 Optional.empty(),
                 finding.evidence().indirection(),
                 write.allowed()));
-        List<Runners> searches = write.names().stream()
+        List<StatementFollower> searches = write.names().stream()
                 .flatMap(names()::values)
-                .map(each -> new Runners(graph, each, true))
+                .map(each -> new StatementFollower(graph, each, true))
                 .toList();
         List<Mention> calls = write.names().stream().flatMap(names()::calls).toList();
         calls.forEach(call -> carry(call, new Reach(table, true, false), how, List.of()));
@@ -192,7 +192,7 @@ public final class StoredStatements {
                 || searches.stream().anyMatch(each -> !each.calls().isEmpty());
         // The file keeps its finding if an unknown call may run the statement too.
         if (isRun
-                && searches.stream().noneMatch(Runners::isLost)
+                && searches.stream().noneMatch(StatementFollower::isLost)
                 && write.names().stream().noneMatch(names()::isComputed)) {
             followed.add(finding);
         }

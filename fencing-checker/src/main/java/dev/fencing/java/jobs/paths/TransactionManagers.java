@@ -1,19 +1,19 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.BeanMethods;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.TemplateSettings;
-import dev.fencing.code.execution.TransactionalAnnotation;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.jobs.execution.BeanMethods;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.TemplateSettings;
+import dev.fencing.java.jobs.execution.TransactionalAnnotation;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record TransactionManagers(CallGraph graph, BeanMethods beans) {
 
     /** The nearest transactions above a member decide. If they differ, the sources do not settle it. */
-    Match isOtherUsed(Member member) {
+    UncertainMatch isOtherUsed(Member member) {
         Links links = Links.of(graph);
         return links.above(Stream.of(member), each -> declared(each).isEmpty()).stream()
                 // A lambda may run in the transaction of the helper that gets it.
@@ -32,7 +32,7 @@ record TransactionManagers(CallGraph graph, BeanMethods beans) {
                                 .filter(link -> link.call().arguments().stream().anyMatch(Trees::isFunction))
                                 .map(Links.Link::callee)))
                 .flatMap(this::begunIn)
-                .reduce(Match::either)
+                .reduce(UncertainMatch::either)
                 .orElseGet(this::isDefaultOther);
     }
 
@@ -40,17 +40,17 @@ record TransactionManagers(CallGraph graph, BeanMethods beans) {
         return new DeclaredTransactions(graph).writable(member);
     }
 
-    private Stream<Match> begunIn(Member member) {
+    private Stream<UncertainMatch> begunIn(Member member) {
         TypedBody body = graph.body(member);
         return Stream.concat(
                 declared(member).map(each -> isOther(member, each)).stream(),
                 body.syntax().calls().stream().flatMap(call -> begunBy(body, call)));
     }
 
-    private Match isOther(Member member, TransactionalAnnotation annotation) {
+    private UncertainMatch isOther(Member member, TransactionalAnnotation annotation) {
         Optional<String> named = annotation.manager(graph.module(), member.in());
         if (named.isEmpty()) {
-            return Match.MAYBE;
+            return UncertainMatch.MAYBE;
         }
         // A qualifier on the class selects the manager of that name, if there is one.
         String name = named.filter(each -> !each.isEmpty())
@@ -59,42 +59,42 @@ record TransactionManagers(CallGraph graph, BeanMethods beans) {
                 .orElse(SpringTransactions.DEFAULT_MANAGER);
         boolean isDefault = name.equals(SpringTransactions.DEFAULT_MANAGER)
                 || managers().anyMatch(each -> beans.isPrimary(each) && beans.hasName(each, name));
-        return isDefault ? isDefaultOther() : Match.ALWAYS;
+        return isDefault ? isDefaultOther() : UncertainMatch.ALWAYS;
     }
 
-    private Stream<Match> begunBy(TypedBody body, Expression.Call call) {
+    private Stream<UncertainMatch> begunBy(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
         Mention receiver = new Mention(body.member(), body.receiver(call));
-        if (!Transactions.bindsToThread(owner, call.name())) {
+        if (!TransactionApis.bindsToThread(owner, call.name())) {
             return SpringTransactions.isManager(owner) ? Stream.of(isOnOtherPool(receiver)) : Stream.empty();
         }
         TemplateSettings.Settings template = TemplateSettings.of(graph).of(body.member(), receiver.at());
         if (!template.isTraced()) {
-            return Stream.of(Match.MAYBE);
+            return Stream.of(UncertainMatch.MAYBE);
         }
         return template.managers().isEmpty()
                 ? Stream.of(isDefaultOther())
                 : template.managers().stream().map(this::isOnOtherPool);
     }
 
-    private Match isDefaultOther() {
+    private UncertainMatch isDefaultOther() {
         return managers()
                 .filter(each -> beans.isPrimary(each) || beans.hasName(each, SpringTransactions.DEFAULT_MANAGER))
                 .flatMap(graph::results)
                 .map(this::isOnOtherPool)
-                .reduce(Match::either)
-                .orElse(Match.NEVER);
+                .reduce(UncertainMatch::either)
+                .orElse(UncertainMatch.NEVER);
     }
 
-    private Match isOnOtherPool(Mention manager) {
+    private UncertainMatch isOnOtherPool(Mention manager) {
         Optional<List<Mention>> origins = PoolTracer.of(graph).origins(manager);
         if (origins.isEmpty()) {
-            return Match.ALWAYS;
+            return UncertainMatch.ALWAYS;
         }
         boolean spansPools = origins.get().stream()
                 .map(each -> graph.body(each.member()).type(each.at()).name())
                 .anyMatch(SpringTransactions::spansPools);
-        return spansPools ? Match.MAYBE : Match.NEVER;
+        return spansPools ? UncertainMatch.MAYBE : UncertainMatch.NEVER;
     }
 
     private Stream<Member> managers() {

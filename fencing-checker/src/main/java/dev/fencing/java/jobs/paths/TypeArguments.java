@@ -1,25 +1,25 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.NewChildren;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Links.Link;
-import dev.fencing.code.execution.Origins;
-import dev.fencing.code.execution.Origins.Origin;
-import dev.fencing.code.execution.Receivers;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Generics;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.jobs.entities.NewChildren;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.execution.LinkOrigins;
+import dev.fencing.java.jobs.execution.LinkOrigins.Origin;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Links.Link;
+import dev.fencing.java.jobs.execution.PathReceivers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Generics;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -41,7 +41,7 @@ final class TypeArguments {
     /** This only decides where a write is reported, never whether it is. */
     private static final int MANY_IMPLEMENTATIONS = 10;
 
-    private final Map<Origins, Boolean> plugIns = new HashMap<>();
+    private final Map<LinkOrigins, Boolean> plugIns = new HashMap<>();
     private final Map<ClassVariable, List<StaticType>> ofClasses = new HashMap<>();
     private final Map<String, List<StaticType>> ofHeirs = new HashMap<>();
     private final CallGraph graph;
@@ -61,7 +61,7 @@ final class TypeArguments {
 
     /** Returns a write as the caller sees it, or nothing if the caller's types rule it out. */
     Optional<Reach> narrow(Link link, Reach below) {
-        return new Receivers(graph)
+        return new PathReceivers(graph)
                 .narrow(link, below.receiver())
                 .map(below::on)
                 .flatMap(reach -> reach.open()
@@ -93,7 +93,7 @@ final class TypeArguments {
 
     /** Whether a method is only called through a type with so many implementations that it is a plug-in interface. */
     boolean isOneOfMany(Member member) {
-        List<Origins> origins = Links.of(graph).origins(member);
+        List<LinkOrigins> origins = Links.of(graph).origins(member);
         return !origins.isEmpty()
                 && origins.stream()
                         .allMatch(each -> plugIns.computeIfAbsent(

@@ -1,13 +1,13 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Links.Link;
-import dev.fencing.code.execution.Receivers;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.TypeIndex;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Links.Link;
+import dev.fencing.java.jobs.execution.PathReceivers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.TypeIndex;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +54,7 @@ final class UncalledClasses {
 
     private boolean isCalledOn(Member method, String type, Predicate<Link> counts) {
         Predicate<Link> wanted =
-                counts.and(link -> new Receivers(graph).narrow(link, type).isPresent());
+                counts.and(link -> new PathReceivers(graph).narrow(link, type).isPresent());
         if (method.className().equals(type)) {
             return Links.of(graph).anyCandidateTo(method, wanted);
         }
@@ -69,7 +69,7 @@ final class UncalledClasses {
         TypeIndex index = new TypeIndex(graph.module());
         List<Link> links = Links.of(graph).to(method);
         for (int i = 0; i < links.size(); i++) {
-            Optional<String> bound = new Receivers(graph).bound(links.get(i));
+            Optional<String> bound = new PathReceivers(graph).bound(links.get(i));
             if (bound.isPresent()) {
                 index.add(i, bound.get());
             } else {

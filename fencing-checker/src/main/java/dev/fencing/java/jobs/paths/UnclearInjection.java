@@ -1,12 +1,12 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.BeanSelection;
-import dev.fencing.code.execution.BeanSelection.Selected;
-import dev.fencing.code.execution.Beans;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Match;
-import dev.fencing.code.resolve.Names;
+import dev.fencing.java.jobs.execution.BeanSelection;
+import dev.fencing.java.jobs.execution.BeanSelection.Selected;
+import dev.fencing.java.jobs.execution.Beans;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.UncertainMatch;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Names;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,8 +67,8 @@ public record UnclearInjection(Cause cause, String type, String other, Optional<
         Stream<String> declared = selection.any(selected.in(), selected.type()).beans().stream()
                 // A qualifier that names a conditional bean would stop the deployments that lack it.
                 .filter(each -> !each.isConditional())
-                .filter(each ->
-                        each.isAutowireCandidate() && Beans.of(graph).hasType(each, selected.type()) == Match.ALWAYS)
+                .filter(each -> each.isAutowireCandidate()
+                        && Beans.of(graph).hasType(each, selected.type()) == UncertainMatch.ALWAYS)
                 .flatMap(each -> each.names().stream());
         Stream<String> ofBoot = Stream.of(selected.type())
                 .filter(type -> selection.isLeftToBoot(selected.in(), type))

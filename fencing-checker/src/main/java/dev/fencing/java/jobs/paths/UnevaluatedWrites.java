@@ -1,35 +1,35 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.CompiledCode;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.EntityChanges;
-import dev.fencing.code.entity.OrmAnalysis;
-import dev.fencing.code.entity.SavingCalls;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.library.SqlAnnotations;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.models.orm.EntityQueries;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.UpdateCountRules;
-import dev.fencing.rule.classify.Sentences;
-import dev.fencing.rule.classify.SqlShapes;
-import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.jobs.entities.EntityChanges;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.entities.SavingCalls;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.libraries.SqlAnnotations;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.CompiledCode;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.UpdateCountRules;
+import dev.fencing.sqlrules.classify.Sentences;
+import dev.fencing.sqlrules.classify.SqlShapes;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -51,7 +51,7 @@ import java.util.stream.Stream;
  * @param statements the tables that each statement of a mapper file writes without a claim check, by the statement's id
  * @param mapperSql the texts of those statements
  */
-public record DeclaredWrites(
+public record UnevaluatedWrites(
         OrmAnalysis orm,
         Map<String, List<TableName>> statements,
         Map<String, List<SqlSource>> mapperSql,
@@ -84,7 +84,7 @@ public record DeclaredWrites(
                         || (member.method().annotations().isEmpty()
                                 && member.in().type().supertypes().isEmpty())
                 ? Optional.empty()
-                : new Roles(graph.module()).fencedWrite(member);
+                : new MemberRoles(graph.module()).fencedWrite(member);
         Set<FencedTable> unseen = new LinkedHashSet<>(declared.isEmpty() ? List.of() : annotated(member));
         Set<Member> seen = new HashSet<>();
         for (Deque<Member> pending = new ArrayDeque<>(List.of(member)); !unseen.isEmpty() && !pending.isEmpty(); ) {
@@ -234,7 +234,7 @@ public record DeclaredWrites(
         // Other methods may not write a table with an epoch column, which was checked when their module was built.
         if (!member.method().isPrivate()
                 && nonJobTables(member).isEmpty()
-                && new Roles(orm.graph().module()).fencedWrite(member).isEmpty()) {
+                && new MemberRoles(orm.graph().module()).fencedWrite(member).isEmpty()) {
             found.removeIf(write -> write.reach().table().hasEpochColumn());
         }
         boolean isRepository = orm.isRepository(member.className());
@@ -277,7 +277,7 @@ public record DeclaredWrites(
                     && graph.body(member).syntax().calls().stream()
                             .anyMatch(call -> executesWrite(graph.body(member), call));
         }
-        boolean declared = new Roles(graph.module()).fencedWrite(member).isPresent()
+        boolean declared = new MemberRoles(graph.module()).fencedWrite(member).isPresent()
                 || (!nonJobTables(member).isEmpty()
                         && !QueryResults.isQuery(member.method().name()));
         return declared
@@ -292,7 +292,7 @@ public record DeclaredWrites(
         if (!nonJobTables(member).isEmpty()) {
             return nonJobTables(member);
         }
-        return new Roles(orm.graph().module())
+        return new MemberRoles(orm.graph().module())
                         .fencedWrite(member)
                         .filter(any -> !usesOwnFence(member))
                         .map(named -> !named.isEmpty()
@@ -308,7 +308,7 @@ public record DeclaredWrites(
     private boolean usesOwnFence(Member member) {
         return JobCode.of(orm.graph().module()).hasClaim(member)
                 || member.method().parameters().stream()
-                        .anyMatch(each -> member.method().isPrivate() && Transactions.isSession(each.type()));
+                        .anyMatch(each -> member.method().isPrivate() && TransactionApis.isSession(each.type()));
     }
 
     private boolean holdsSql(Member member) {
@@ -319,8 +319,8 @@ public record DeclaredWrites(
     }
 
     private List<FencedTable> nonJobTables(Member member) {
-        return fenced(
-                List.copyOf(new Roles(orm.graph().module()).nonJobTables(member).keySet()));
+        return fenced(List.copyOf(
+                new MemberRoles(orm.graph().module()).nonJobTables(member).keySet()));
     }
 
     private List<FencedTable> stored(Member member) {

@@ -1,11 +1,11 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.Targets;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.CallTargets;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class WideCalls {
 
     /** Only the calls in checked members are left out, because nothing would be reported for the others. */
     WideCalls(CallGraph graph, Set<Member> reachingWrites, Predicate<Member> isChecked) {
-        Map<Targets, List<CallGraph.Site>> calls = new HashMap<>();
+        Map<CallTargets, List<CallGraph.Site>> calls = new HashMap<>();
         for (Member member : reachingWrites.stream().filter(isChecked).toList()) {
             TypedBody body = graph.body(member);
             for (Expression.Call call : body.syntax().calls()) {

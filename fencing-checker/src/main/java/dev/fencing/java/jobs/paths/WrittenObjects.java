@@ -1,21 +1,21 @@
-package dev.fencing.code.paths;
+package dev.fencing.java.jobs.paths;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.EntityChanges;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeParameter;
+import dev.fencing.java.jobs.entities.EntityChanges;
+import dev.fencing.java.jobs.entities.ObjectChange;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeParameter;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -52,7 +52,7 @@ public record WrittenObjects(CallGraph graph) {
 
     /** Describes the object of a change, unless it is known to be one of the {@code writers}. */
     public Optional<OpenType> changed(Member member, EntityChanges.Site site, List<Entity> writers) {
-        Change change = site.origin().change();
+        ObjectChange change = site.origin().change();
         if (change.entity().isEmpty() || isOneOf(change.entity(), names(writers))) {
             return Optional.empty();
         }
@@ -67,7 +67,7 @@ public record WrittenObjects(CallGraph graph) {
                         writers.stream().anyMatch(each -> graph.module().isSubtype(each.className(), type.name())))
                 .map(type -> ownVariable(member, type))
                 .collect(Collectors.toSet());
-        boolean isOperand = variables.size() == 1 && change.depth() != Change.Depth.REACHABLE;
+        boolean isOperand = variables.size() == 1 && change.depth() != ObjectChange.Depth.REACHABLE;
         return Optional.of(new OpenType(
                 names(writers), isOperand ? variables.iterator().next() : "", OptionalInt.empty(), false, false));
     }

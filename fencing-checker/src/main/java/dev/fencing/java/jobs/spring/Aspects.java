@@ -1,21 +1,21 @@
-package dev.fencing.code.commit.spring;
+package dev.fencing.java.jobs.spring;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Pointcuts;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.Pointcuts;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -76,7 +76,7 @@ final class Aspects {
         if (interfering.isEmpty()) {
             return List.of();
         }
-        Pointcuts pointcuts = new Pointcuts(new AdvisedMethods(graph).of(method, classes, annotations));
+        Pointcuts pointcuts = new Pointcuts(new PointcutTargets(graph).of(method, classes, annotations));
         return interfering.stream()
                 .filter(advice -> advice.pointcuts().isEmpty()
                         || advice.pointcuts().stream().anyMatch(pointcuts::maySelect))

@@ -1,13 +1,13 @@
-package dev.fencing.code.commit.spring;
+package dev.fencing.java.jobs.spring;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Annotation;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.jobs.spring;
 
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.SourceFile;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.SourceFile;
 import java.util.function.Predicate;
 
 /**

@@ -1,18 +1,18 @@
-package dev.fencing.code.commit.spring;
+package dev.fencing.java.jobs.spring;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.library.AdvisedMethod;
-import dev.fencing.code.library.Frameworks;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Annotation;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.libraries.AdvisedMethod;
+import dev.fencing.java.libraries.Frameworks;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Describes the application's methods for pointcuts. */
-record AdvisedMethods(CallGraph graph) {
+record PointcutTargets(CallGraph graph) {
 
     /** {@code classes} and {@code annotations} are those of the method's hierarchy. */
     AdvisedMethod of(Member method, List<String> classes, List<String> annotations) {

@@ -1,6 +1,6 @@
-package dev.fencing.code.commit.spring;
+package dev.fencing.java.jobs.spring;
 
-import dev.fencing.code.commit.Gap;
+import dev.fencing.java.claims.transactions.Gap;
 import java.util.Optional;
 
 /**

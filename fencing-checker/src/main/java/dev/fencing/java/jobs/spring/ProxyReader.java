@@ -1,27 +1,27 @@
-package dev.fencing.code.commit.spring;
+package dev.fencing.java.jobs.spring;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.DeclaredTransactions;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.execution.SpringPresence;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.library.Pointcuts;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Annotation;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.DeclaredTransactions;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.jobs.execution.SpringPresence;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.libraries.Pointcuts;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -96,7 +96,7 @@ final class ProxyReader {
 
     boolean mayHave(Member advice) {
         Pointcuts pointcuts = new Pointcuts(
-                new AdvisedMethods(graph).of(method, classes, simpleNames().toList()));
+                new PointcutTargets(graph).of(method, classes, simpleNames().toList()));
         return Aspects.of(graph).maySelect(advice, pointcuts);
     }
 
@@ -112,7 +112,7 @@ final class ProxyReader {
             return new Boundary(unreliable(Propagation.UNKNOWN), Optional.of(suspending()));
         }
         List<String> declared = annotations.stream()
-                .filter(each -> Names.simple(each).equals(Transactions.ANNOTATION))
+                .filter(each -> Names.simple(each).equals(TransactionApis.ANNOTATION))
                 .toList();
         if (!declared.isEmpty() && (!isRead(declared.get(0)) || isLostByInheritance(declared.get(0)))) {
             // If Spring ignores the nearest annotation, it may use any of the others.
@@ -225,7 +225,7 @@ final class ProxyReader {
                                 .flatMap(in ->
                                         graph.withMetaAnnotations(in, in.type().annotations())))
                 .noneMatch(each -> each.equals(nearest)
-                        || (each.is(Transactions.ANNOTATION)
+                        || (each.is(TransactionApis.ANNOTATION)
                                 && each.values().isEmpty()
                                 && nearest.values().isEmpty()));
     }
@@ -239,9 +239,9 @@ final class ProxyReader {
                         graph.module().signature(graph.module().qualified(annotation.type(), method.in())).stream())
                 .filter(type -> graph.isApplication(type.type().qualifiedName()))
                 .anyMatch(type -> type.type().annotations().stream()
-                        .anyMatch(part -> part.is(Transactions.ANNOTATION)
+                        .anyMatch(part -> part.is(TransactionApis.ANNOTATION)
                                 ? !type.type().methods().isEmpty()
                                 : graph.withMetaAnnotations(type, part)
-                                        .anyMatch(each -> each.is(Transactions.ANNOTATION))));
+                                        .anyMatch(each -> each.is(TransactionApis.ANNOTATION))));
     }
 }

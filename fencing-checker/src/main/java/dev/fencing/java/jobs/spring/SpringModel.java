@@ -1,14 +1,14 @@
-package dev.fencing.code.commit.spring;
+package dev.fencing.java.jobs.spring;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,16 +19,16 @@ public final class SpringModel {
     private final CallGraph graph;
     private final ExecutedSql sql;
     private final Map<Member, ProxyAdvice> advice = new HashMap<>();
-    private @Nullable Wiring wiring;
+    private @Nullable TransactionWiring wiring;
 
     public SpringModel(CallGraph graph, ExecutedSql sql) {
         this.graph = graph;
         this.sql = sql;
     }
 
-    public Wiring wiring() {
+    public TransactionWiring wiring() {
         if (wiring == null) {
-            wiring = new Wiring(graph, sql);
+            wiring = new TransactionWiring(graph, sql);
         }
         return wiring;
     }
@@ -59,13 +59,13 @@ public final class SpringModel {
     }
 
     /** Whether a call passes a proxy that matters. */
-    public Passage passage(Member caller, Expression.Call call, Member callee) {
-        return advice(callee).isPresent() ? proxies().ofCall(caller, call, callee) : Passage.NEVER;
+    public ProxyPassage passage(Member caller, Expression.Call call, Member callee) {
+        return advice(callee).isPresent() ? proxies().ofCall(caller, call, callee) : ProxyPassage.NEVER;
     }
 
     /** The same for all calls of a method. */
-    public Passage passage(Member method) {
-        return advice(method).isPresent() ? proxies().ofAllCalls(method) : Passage.NEVER;
+    public ProxyPassage passage(Member method) {
+        return advice(method).isPresent() ? proxies().ofAllCalls(method) : ProxyPassage.NEVER;
     }
 
     public AfterCommit afterCommit() {

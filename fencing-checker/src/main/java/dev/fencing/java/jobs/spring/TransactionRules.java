@@ -1,13 +1,13 @@
-package dev.fencing.code.commit.spring;
+package dev.fencing.java.jobs.spring;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.execution.TransactionalAnnotation;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.types.Exceptions;
+import dev.fencing.java.jobs.execution.TransactionalAnnotation;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.program.types.ThrownType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ public record TransactionRules(
     }
 
     /** Whether an exception is certain to roll back. */
-    public boolean rollsBack(Thrown thrown) {
+    public boolean rollsBack(ThrownType thrown) {
         // Spring takes the nearest rule, and any that commits may be it.
         if (commitFor.stream().anyMatch(type -> thrown.mayBe(module, type))) {
             return false;
@@ -65,7 +65,7 @@ public record TransactionRules(
                 || rollbackForNames.stream().anyMatch(name -> isNamed(thrown, name));
     }
 
-    private boolean isNamed(Thrown thrown, String name) {
+    private boolean isNamed(ThrownType thrown, String name) {
         return thrown.supertypes(module).stream()
                 .anyMatch(type -> binaryName(type).contains(name));
     }

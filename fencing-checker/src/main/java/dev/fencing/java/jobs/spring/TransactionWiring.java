@@ -1,28 +1,28 @@
-package dev.fencing.code.commit.spring;
+package dev.fencing.java.jobs.spring;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.execution.BeanMethods;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.execution.TemplateSettings;
-import dev.fencing.code.execution.TransactionalAnnotation;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.paths.PoolTracer;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.jobs.execution.BeanMethods;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.jobs.execution.TemplateSettings;
+import dev.fencing.java.jobs.execution.TransactionalAnnotation;
+import dev.fencing.java.jobs.paths.PoolTracer;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
  * <p>A check protects only the writes on its own connection. So an object counts only if it takes that from Spring, and
  * can be traced to the application's pool. Any other gets an unknown connection, on which no transaction is ever known.
  */
-public final class Wiring {
+public final class TransactionWiring {
 
     private record Question(String name, Object subject) {}
 
@@ -57,7 +57,7 @@ public final class Wiring {
     private final boolean mayBatch;
     private final Map<Question, Boolean> answers = new HashMap<>();
 
-    Wiring(CallGraph graph, ExecutedSql sql) {
+    TransactionWiring(CallGraph graph, ExecutedSql sql) {
         this.graph = graph;
         this.module = graph.module();
         this.sql = sql;
@@ -121,7 +121,7 @@ public final class Wiring {
                     .toList();
             boolean looksUp = !body.targets(call).isEmpty()
                     || types.stream()
-                            .anyMatch(type -> Transactions.joins(type)
+                            .anyMatch(type -> TransactionApis.joins(type)
                                     || sql.declared().isRepository(type)
                                     || sql.declared().isMapper(type));
             if (!looksUp || types.stream().anyMatch(StatementApis::hasOwnConnections)) {
@@ -290,7 +290,8 @@ public final class Wiring {
 
     public boolean isTemplateCall(TypedBody body, Expression.Call call) {
         return module.hasSupertype(
-                body.owner(call), type -> module.type(type).isEmpty() && Transactions.bindsToThread(type, call.name()));
+                body.owner(call),
+                type -> module.type(type).isEmpty() && TransactionApis.bindsToThread(type, call.name()));
     }
 
     /** Returns the propagations that a template may have. */

@@ -3,6 +3,6 @@
  * transaction's connection. Start at {@code SpringModel}.
  */
 @NullMarked
-package dev.fencing.code.commit.spring;
+package dev.fencing.java.jobs.spring;
 
 import org.jspecify.annotations.NullMarked;

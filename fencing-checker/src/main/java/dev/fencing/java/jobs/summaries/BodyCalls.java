@@ -1,31 +1,31 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.models.async.AsyncOperators;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.results.CallFacts;
-import dev.fencing.code.results.Fact;
-import dev.fencing.code.results.ParameterSummary;
-import dev.fencing.code.results.RejectionSummary;
-import dev.fencing.code.results.ResultAnalysis;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Permissions;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Constants;
-import dev.fencing.code.types.Exceptions;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.rule.parse.StatementKinds;
+import dev.fencing.java.flow.models.async.AsyncOperators;
+import dev.fencing.java.flow.rejections.CallFacts;
+import dev.fencing.java.flow.rejections.ParameterSummary;
+import dev.fencing.java.flow.rejections.RejectionFact;
+import dev.fencing.java.flow.rejections.RejectionSummary;
+import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.flow.state.Permissions;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Constants;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sqlrules.parse.StatementKinds;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -118,7 +118,8 @@ public final class BodyCalls implements CallFacts {
             return RejectionSummary.throwing(Set.of(Exceptions.FENCED_OUT));
         }
         if (site.is(Operation.ReturnsOutcome.class)) {
-            return RejectionSummary.returning(site.is(Operation.Fences.class) ? Fact.REJECTED_OUTCOME : Fact.OPAQUE);
+            return RejectionSummary.returning(
+                    site.is(Operation.Fences.class) ? RejectionFact.REJECTED_OUTCOME : RejectionFact.OPAQUE);
         }
         MethodState inlined = body.inlined().get(call);
         if (inlined != null && executes(inlined)) {
@@ -136,7 +137,7 @@ public final class BodyCalls implements CallFacts {
                 if (outcome == Operation.Outcome.ROWS) {
                     return ofReturnedRows(call, execution.use());
                 }
-                Fact other = outcome == Operation.Outcome.FLAG ? Fact.EXECUTED : Fact.OPAQUE;
+                RejectionFact other = outcome == Operation.Outcome.FLAG ? RejectionFact.EXECUTED : RejectionFact.OPAQUE;
                 String type = site.callee().map(Callee::result).orElse("int");
                 return RejectionSummary.returning(
                         outcome == Operation.Outcome.COUNT ? NoRow.ofCount(type).asFact() : other);
@@ -165,13 +166,13 @@ public final class BodyCalls implements CallFacts {
     private RejectionSummary ofReturnedRows(Expression call, SqlUse use) {
         if (use.library().filter(QueryResults::isReactive).isPresent()
                 || !use.parsed(body.module().sql()).allMatch(StatementKinds::returnsOnlyWrittenRows)) {
-            return RejectionSummary.returning(Fact.OPAQUE);
+            return RejectionSummary.returning(RejectionFact.OPAQUE);
         }
         NoRow result = NoRow.ofLibrary(
                 body.types(), body.syntax().asCall(call), Operation.Outcome.ROWS, ClaimOutput.CHANGED_ROWS);
         if (result == NoRow.EXCEPTION) {
             return body.code().stream().anyMatch(code -> Exceptions.isGuarded(code, call))
-                    ? RejectionSummary.returning(Fact.OPAQUE)
+                    ? RejectionSummary.returning(RejectionFact.OPAQUE)
                     : RejectionSummary.throwing(Set.of(Exceptions.UNNAMED));
         }
         return RejectionSummary.returning(result.asFact());
@@ -254,7 +255,7 @@ public final class BodyCalls implements CallFacts {
     public boolean sendsRequest(Expression call) {
         return site(call).callee().isPresent()
                 && !startsJob(site(call))
-                && Requests.of(body.module()).areSentBy(body.types().member(), call);
+                && ClientRequests.of(body.module()).areSentBy(body.types().member(), call);
     }
 
     @Override
@@ -292,7 +293,7 @@ public final class BodyCalls implements CallFacts {
     }
 
     @Override
-    public Optional<ParameterSummary> parameter(Expression call, int index, Fact argument) {
+    public Optional<ParameterSummary> parameter(Expression call, int index, RejectionFact argument) {
         return site(call).callee().flatMap(callee -> summaries.parameter(callee, index, argument));
     }
 

@@ -1,33 +1,33 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.locks.Locks;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.Constants;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.check.ClaimStatements;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.java.flow.locks.LockedValues;
+import dev.fencing.java.flow.locks.Locks;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Constants;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.SqlUse;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sqlrules.check.ClaimStatements;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the values of an evaluated method for the proofs about claim tables. */
-public final class ClaimValues implements LockedValues.Evaluated {
+public final class BoundValueTracer implements LockedValues.Evaluated {
 
     private final MethodState body;
     private @Nullable LockedValues traced;
 
-    public ClaimValues(MethodState body) {
+    public BoundValueTracer(MethodState body) {
         this.body = body;
     }
 
@@ -43,10 +43,12 @@ public final class ClaimValues implements LockedValues.Evaluated {
         return Optional.ofNullable(traced);
     }
 
-    /** Returns the value of a parameter, which is identified as in {@link dev.fencing.rule.Bindings#boundTo}. */
+    /** Returns the value of a parameter, which is identified as in {@link dev.fencing.finding.Bindings#boundTo}. */
     public Optional<BoundValue> boundTo(SqlUse use, String name, int ordinal) {
-        List<Placeholders> forms =
-                use.parsed(body.module().sql()).map(Placeholders::in).distinct().toList();
+        List<BindParameters> forms = use.parsed(body.module().sql())
+                .map(BindParameters::in)
+                .distinct()
+                .toList();
         // With optional parts, only a name identifies a parameter.
         if (forms.isEmpty() || (forms.size() > 1 && name.isEmpty())) {
             return Optional.empty();
@@ -55,7 +57,7 @@ public final class ClaimValues implements LockedValues.Evaluated {
         if (declaration.isPresent()) {
             return PassedConstants.of(body.module()).boundIn(declaration.get(), use, name, ordinal);
         }
-        Placeholders all = forms.get(0);
+        BindParameters all = forms.get(0);
         return use.bound(name, ordinal, all).flatMap(bound -> {
             // An array or list binds several parameters at one position in the source.
             boolean alone = IntStream.range(0, all.count())
@@ -94,7 +96,7 @@ public final class ClaimValues implements LockedValues.Evaluated {
                 parse(text),
                 label,
                 (name, ordinal) -> uses.get(0)
-                        .bound(name, ordinal, Placeholders.in(parse(text)))
+                        .bound(name, ordinal, BindParameters.in(parse(text)))
                         .filter(any -> uses.size() == 1)
                         .filter(bound -> bound.constant().isPresent())
                         .map(bound ->

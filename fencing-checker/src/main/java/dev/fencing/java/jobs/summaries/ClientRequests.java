@@ -1,30 +1,30 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.ExternalEffects;
-import dev.fencing.code.models.effects.SentRequests;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.models.effects.SentRequests;
+import dev.fencing.java.libraries.ExternalEffects;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.Set;
 
 /** Finds the calls that send a request through a client of the application, which need not receive the claim. */
-final class Requests {
+final class ClientRequests {
 
     private final CallGraph graph;
     private final Fixpoint<Member, Boolean> senders = new Fixpoint<>(
             member -> Set.of(Budget.separately(() -> sends(member)).orElse(true)));
 
-    private Requests(ProgramIndex module) {
+    private ClientRequests(ProgramIndex module) {
         this.graph = CallGraph.of(module);
     }
 
-    static Requests of(ProgramIndex module) {
-        return module.shared(Requests.class, "", () -> new Requests(module));
+    static ClientRequests of(ProgramIndex module) {
+        return module.shared(ClientRequests.class, "", () -> new ClientRequests(module));
     }
 
     boolean areSentBy(Member caller, Expression call) {

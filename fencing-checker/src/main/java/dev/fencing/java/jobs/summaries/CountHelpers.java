@@ -1,17 +1,17 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.results.Fact;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Constants;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.rejections.RejectionFact;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Constants;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -62,13 +62,13 @@ final class CountHelpers {
      * return how much it has done, or whether it got its lock. A helper that returns a constant after its write may be
      * such a run, and so may one that passes on such a result.
      */
-    boolean leavesTest(Member helper, Fact result) {
+    boolean leavesTest(Member helper, RejectionFact result) {
         if (Worklist.closure(graph.results(helper).toList(), this::passedOn).stream()
                 .anyMatch(this::mayBeConstantAfterWrite)) {
             return false;
         }
         return drawToken.contains(helper)
-                ? result.equals(Fact.ZERO_ROWS)
+                ? result.equals(RejectionFact.ZERO_ROWS)
                 : !result.constant().isEmpty();
     }
 

@@ -1,24 +1,24 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.calls.EpochRequirements;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.models.mybatis.InheritedWrites;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.Usages;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.flow.models.mybatis.InheritedWrites;
+import dev.fencing.java.program.calls.EpochRequirements;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * The members and types through which SQL or a claim can leave its file. A use is found by its name and, if the type of
  * its receiver is known, by that too: otherwise one method named {@code get} would select most of an application.
  */
-final class Exports {
+final class ExportedMembers {
     /** A method or field of a class or, without an owner, a type by its simple name. */
     private record Export(String owner, String name) {}
 
@@ -49,7 +49,7 @@ final class Exports {
     private final Map<String, List<Export>> byParameter = new HashMap<>();
     private final Deque<Export> pending = new ArrayDeque<>();
 
-    Exports(
+    ExportedMembers(
             ProgramIndex module,
             SqlLiterals literals,
             Predicate<SourceFile> usesFencing,

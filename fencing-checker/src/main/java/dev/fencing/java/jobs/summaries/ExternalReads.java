@@ -1,33 +1,33 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.mapping.Converters;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Repositories;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.parse.StatementKinds;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Converters;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
+import dev.fencing.sqlrules.parse.StatementKinds;
 import java.util.Set;
 
 /** Finds the calls that return data from a database or from another service. */
-public final class InputReads {
+public final class ExternalReads {
 
     private final ProgramIndex module;
     private final MethodSummaries summaries;
     private final Fixpoint<Callee, Boolean> readers = new Fixpoint<>(
             callee -> Set.of(Budget.separately(() -> reads(callee)).orElse(false)));
 
-    public InputReads(ProgramIndex module, MethodSummaries summaries) {
+    public ExternalReads(ProgramIndex module, MethodSummaries summaries) {
         this.module = module;
         this.summaries = summaries;
     }

@@ -1,27 +1,27 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.calls.ClaimImplementations;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.MemberPositions;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.DeferredStatements;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.Repositories;
-import dev.fencing.table.Declarations;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.program.calls.ClaimImplementations;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.MemberPositions;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.DeferredStatements;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.sql.tables.Declarations;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * Selects the members that need evaluating: those that contain a SQL sink, a SQL-like string or a fencing annotation,
  * or that name a member which does. Where it knows no type it goes by names, which selects more than necessary.
  */
-public final class Demand {
+public final class MemberSelector {
 
     private static final int MAX_CALLBACK_PARAMETERS = 4;
     private static final Set<String> INERT_ANNOTATIONS = Set.of("Override", "Deprecated", "SuppressWarnings");
@@ -62,9 +62,10 @@ public final class Demand {
     private final Set<String> withFencing;
     private final Declarations declared;
 
-    private final Exports exports;
+    private final ExportedMembers exports;
 
-    public Demand(ProgramIndex module, MethodSummaries summaries, Set<String> mapperMethods, Declarations declared) {
+    public MemberSelector(
+            ProgramIndex module, MethodSummaries summaries, Set<String> mapperMethods, Declarations declared) {
         mapperMethods.forEach(method -> mappers.add(method.substring(0, Math.max(0, method.lastIndexOf('.')))));
         this.module = module;
         this.sinks = new SinkCalls(module, summaries);
@@ -76,10 +77,10 @@ public final class Demand {
                 .map(SourceFile::path)
                 .collect(Collectors.toSet());
         this.withFencing = module.files().stream()
-                .filter(Demand::usesFencing)
+                .filter(MemberSelector::usesFencing)
                 .map(SourceFile::path)
                 .collect(Collectors.toSet());
-        this.exports = new Exports(
+        this.exports = new ExportedMembers(
                 module, literals, file -> withFencing.contains(file.path()), file -> withSql.contains(file.path()));
     }
 
@@ -113,7 +114,7 @@ public final class Demand {
             triggers.add(each.span().start());
         });
         // A string in code can reach any other member through a field. One in an annotation cannot.
-        if (!sql.isEmpty() && types.stream().flatMap(Demand::code).anyMatch(code -> holds(code, sql))) {
+        if (!sql.isEmpty() && types.stream().flatMap(MemberSelector::code).anyMatch(code -> holds(code, sql))) {
             return Optional.of(member -> true);
         }
         if (!byName.isEmpty()) {
@@ -246,11 +247,11 @@ public final class Demand {
 
     /** Whether an expression is a sink or a SQL-like string, or names a member that has one. */
     public boolean isTrigger(Expression expression, SourceFile file) {
-        return exports.has(Exports.name(expression)) || isSinkOrSql(expression, file);
+        return exports.has(ExportedMembers.name(expression)) || isSinkOrSql(expression, file);
     }
 
     private boolean usesExport(Expression expression, SourceFile file) {
-        return exports.has(Exports.name(expression))
+        return exports.has(ExportedMembers.name(expression))
                 && new MemberPositions(module.mentions().members(file))
                         .around(expression.span())
                         .findFirst()

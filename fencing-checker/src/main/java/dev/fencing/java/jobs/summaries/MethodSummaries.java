@@ -1,45 +1,45 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.ReceiverTypes;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.dataflow.EpochFields;
-import dev.fencing.code.dataflow.EvaluatedBody;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.locks.Locks;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.results.CallFacts;
-import dev.fencing.code.results.DeletedRows;
-import dev.fencing.code.results.Fact;
-import dev.fencing.code.results.ParameterSummary;
-import dev.fencing.code.results.RejectionSummary;
-import dev.fencing.code.results.ResultAnalysis;
-import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Callees;
-import dev.fencing.code.types.Exceptions;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.StatementKinds;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.evaluation.EpochFields;
+import dev.fencing.java.flow.evaluation.EvaluatedBody;
+import dev.fencing.java.flow.locks.Locks;
+import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
+import dev.fencing.java.flow.rejections.CallFacts;
+import dev.fencing.java.flow.rejections.DeletedRows;
+import dev.fencing.java.flow.rejections.ParameterSummary;
+import dev.fencing.java.flow.rejections.RejectionFact;
+import dev.fencing.java.flow.rejections.RejectionSummary;
+import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.state.CallSite;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.ReceiverTypes;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.CalleeResolver;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.parse.StatementKinds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ import java.util.stream.Stream;
 /** Summaries of what methods write and how they report a rejected write, computed on demand and keyed by signature. */
 public final class MethodSummaries {
 
-    private record Argument(Callee callee, int index, Fact value) {}
+    private record Argument(Callee callee, int index, RejectionFact value) {}
 
     private record Target(Callee callee, StaticType receiver) {}
 
@@ -193,10 +193,10 @@ public final class MethodSummaries {
                     declared.thrown());
         } else if (answers
                 && callee.result().matches("(java\\.lang\\.)?(Long|Integer|Boolean)")
-                && View.of(module) == View.ONE_MODULE
+                && BuildVisibility.of(module) == BuildVisibility.ONE_MODULE
                 && isMapperMethod(callee)) {
             // javac does not see the SQL of a mapper file, which may give null or 0.
-            return RejectionSummary.returning(Fact.OPAQUE);
+            return RejectionSummary.returning(RejectionFact.OPAQUE);
         }
         List<Callee> implementations = implementations(callee).toList();
         boolean areSeen = statements.isEmpty()
@@ -255,8 +255,8 @@ public final class MethodSummaries {
         boolean takesJob = compiled
                 && Callee.COUNTS.contains(callee.result())
                 && callee.parameterTypes().stream().anyMatch(EpochFields.of(module)::hasClaimField);
-        Optional<Fact> result = callee.answers() || takesJob
-                ? Optional.of(isCompletion(callee) ? Fact.COMPLETION : promisedBy(contentType(callee)))
+        Optional<RejectionFact> result = callee.answers() || takesJob
+                ? Optional.of(isCompletion(callee) ? RejectionFact.COMPLETION : promisedBy(contentType(callee)))
                 : Optional.empty();
         return new RejectionSummary(result, false, signals ? Set.of(Exceptions.FENCED_OUT) : Set.of());
     }
@@ -274,15 +274,15 @@ public final class MethodSummaries {
     }
 
     /** Returns what a method of which only the signature is known is expected to give for a rejected write. */
-    private static Fact promisedBy(String type) {
+    private static RejectionFact promisedBy(String type) {
         return switch (type) {
-            case "WriteOutcome" -> Fact.REJECTED_OUTCOME;
-            case "Optional" -> Fact.NO_ROWS;
+            case "WriteOutcome" -> RejectionFact.REJECTED_OUTCOME;
+            case "Optional" -> RejectionFact.NO_ROWS;
             default -> NoRow.ofCount(type).asFact();
         };
     }
 
-    Optional<ParameterSummary> parameter(Callee callee, int index, Fact value) {
+    Optional<ParameterSummary> parameter(Callee callee, int index, RejectionFact value) {
         Argument key = new Argument(callee, Math.min(index, callee.parameters() - 1), value);
         return body(callee)
                 .filter(body -> key.index() >= 0)
@@ -398,7 +398,7 @@ public final class MethodSummaries {
     /** Returns the evaluated body. A method that exhausts its budget is treated like one without source. */
     public Optional<MethodState> body(Callee callee) {
         return bodies.computeIfAbsent(
-                callee, key -> Callees.withBody(module, callee).flatMap(this::evaluate));
+                callee, key -> CalleeResolver.withBody(module, callee).flatMap(this::evaluate));
     }
 
     private Optional<MethodState> evaluate(Member member) {

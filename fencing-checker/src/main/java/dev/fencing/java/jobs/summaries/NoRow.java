@@ -1,19 +1,19 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.SqlAnnotations;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.results.Fact;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.value.Callee;
-import dev.fencing.proof.claim.ClaimOutput;
+import dev.fencing.java.flow.rejections.RejectionFact;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.EmptyRows;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.SqlAnnotations;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.proof.claim.ClaimOutput;
 
 /**
  * What a call gives if its statement finds no row. Rejected writes, lost claims and failed claim checks all take their
@@ -100,13 +100,13 @@ public enum NoRow {
         return isFlag(type) ? FALSE : type.endsWith("[]") ? WRAPPED_ZERO : ZERO;
     }
 
-    Fact asFact() {
+    RejectionFact asFact() {
         return switch (this) {
-            case ZERO, WRAPPED_ZERO -> Fact.ZERO_ROWS;
-            case FALSE -> Fact.FALSE;
-            case NULL -> Fact.NULL;
-            case EMPTY, EMPTY_CURSOR, CONVERTED -> Fact.NO_ROWS;
-            case EXCEPTION, ANYTHING -> Fact.OPAQUE;
+            case ZERO, WRAPPED_ZERO -> RejectionFact.ZERO_ROWS;
+            case FALSE -> RejectionFact.FALSE;
+            case NULL -> RejectionFact.NULL;
+            case EMPTY, EMPTY_CURSOR, CONVERTED -> RejectionFact.NO_ROWS;
+            case EXCEPTION, ANYTHING -> RejectionFact.OPAQUE;
         };
     }
 

@@ -1,30 +1,30 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.locks.Locks;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.types.Constants;
-import dev.fencing.code.types.Usages;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.locks.Locks;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.program.types.Constants;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.SqlUse;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.BoundValue.Constant;
+import dev.fencing.sqlrules.parse.BindParameters;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class PassedConstants {
         if (!whole.matches()) {
             return Optional.empty();
         }
-        int position = use.bound(whole.group(1), ordinal, new Placeholders(parameters.size()))
+        int position = use.bound(whole.group(1), ordinal, new BindParameters(parameters.size()))
                 .map(bound -> bound.source() instanceof Provenance.Other other && !other.isForeign()
                         ? parameters.stream().map(Parameter::name).toList().indexOf(other.code())
                         : -1)

@@ -1,17 +1,17 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.rule.parse.TableReads;
-import dev.fencing.rule.parse.UpdateParameters;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.parse.SqlParser;
+import dev.fencing.sqlrules.parse.TableReads;
+import dev.fencing.sqlrules.parse.UpdateParameters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public record RowAccess(
             ParsedSql sql = parser.parse(text.atUse());
             for (UpdateParameters update : UpdateParameters.of(sql)) {
                 tables.apply(update.table())
-                        .ifPresent(table -> accesses.add(update(table.name(), update, use, Placeholders.in(sql))));
+                        .ifPresent(table -> accesses.add(update(table.name(), update, use, BindParameters.in(sql))));
             }
             for (TableName read : TableReads.in(sql)) {
                 tables.apply(read)
@@ -66,7 +66,7 @@ public record RowAccess(
         return accesses;
     }
 
-    private static RowAccess update(TableName table, UpdateParameters update, SqlUse use, Placeholders placeholders) {
+    private static RowAccess update(TableName table, UpdateParameters update, SqlUse use, BindParameters placeholders) {
         List<Span> keys = new ArrayList<>();
         List<Span> others = new ArrayList<>();
         List<Span> stored = new ArrayList<>();

@@ -1,33 +1,33 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.DerivedQuery;
-import dev.fencing.code.library.EntityMapping;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.models.mybatis.MapperScripts;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.results.CallFacts;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.proof.Term;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.rule.check.RowOfStatement;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
-import dev.fencing.table.TableName;
-import dev.fencing.text.Expansion;
+import dev.fencing.java.flow.models.mybatis.MapperScripts;
+import dev.fencing.java.flow.rejections.CallFacts;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.DerivedQuery;
+import dev.fencing.java.libraries.EntityMapping;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.RowOfStatement;
+import dev.fencing.sqlrules.check.StatementRole;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -211,7 +211,7 @@ public final class RowOfCall {
         TypedBody body = graph.body(member);
         StatementRole.Bind bind = RowOfStatement.bind(statement.sql(), parameter);
         Optional<SqlUse.Bound> bound =
-                statement.use().bound(bind.name(), bind.ordinal(), Placeholders.in(statement.sql()));
+                statement.use().bound(bind.name(), bind.ordinal(), BindParameters.in(statement.sql()));
         // An array, a map or a bean binds several values at one place, so only a single value counts.
         if (!member.hasBody()) {
             return bound.flatMap(each -> member.method().parameters().stream()
@@ -222,7 +222,7 @@ public final class RowOfCall {
         Expression argument = bound.filter(SqlUse.Bound::exact)
                 .flatMap(each -> summaries
                         .body(graph.module().methods().callee(member))
-                        .flatMap(state -> new ClaimValues(state).traced())
+                        .flatMap(state -> new BoundValueTracer(state).traced())
                         .flatMap(values -> values.argumentAt(each.at())))
                 .orElse(null);
         if (argument == null) {
@@ -243,7 +243,7 @@ public final class RowOfCall {
 
     /** Any string that is passed to a method which returns a count is recorded as executed, even a status. */
     private static List<SqlUse> statements(MethodState body, Expression call) {
-        return new ClaimValues(body).executedBy(call);
+        return new BoundValueTracer(body).executedBy(call);
     }
 
     private Optional<Entity> entity(RowOfStatement rows, Bound statement) {

@@ -1,10 +1,10 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.classify.SqlShapes;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.classify.SqlShapes;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 

@@ -1,21 +1,21 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.assumptions.Assumptions;
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.locks.Locks;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.WriteContext;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.flow.locks.Locks;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.assumptions.Assumptions;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.table.RowLock;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.RowLock;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds to the context of a statement its configured table and the origin of its bound values. */
-public final class ClaimContext {
+public final class StatementContext {
 
-    private ClaimContext() {}
+    private StatementContext() {}
 
     public static WriteContext of(MethodState body, SqlUse use, WriteContext context) {
-        ClaimValues values = new ClaimValues(body);
+        BoundValueTracer values = new BoundValueTracer(body);
         return context.with(
                 tables(body.module(), body.place().in(), body.place().method()),
                 new InTransaction(

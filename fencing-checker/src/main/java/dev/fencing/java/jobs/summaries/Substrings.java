@@ -1,4 +1,4 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,12 +1,12 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.table.Declarations;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.Declarations;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;

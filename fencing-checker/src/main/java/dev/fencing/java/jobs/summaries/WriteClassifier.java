@@ -1,17 +1,17 @@
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.models.mybatis.MapperScripts;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.check.UpdateCountRules;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.models.mybatis.MapperScripts;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Operation.Language;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sqlrules.check.StatementRole;
+import dev.fencing.sqlrules.check.UpdateCountRules;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -77,6 +77,6 @@ public record WriteClassifier(SqlParser parser, UpdateCountRules outcomes, Updat
     public boolean writes(MethodState body, SqlUse use) {
         return Expansion.of(use.text()).stream()
                 .anyMatch(each -> (each.isUnknown() && use.isRun())
-                        || matters(use, each, ClaimContext.of(body, use, WriteContext.NONE), WriteContext.NONE));
+                        || matters(use, each, StatementContext.of(body, use, WriteContext.NONE), WriteContext.NONE));
     }
 }

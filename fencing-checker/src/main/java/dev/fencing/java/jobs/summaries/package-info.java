@@ -1,5 +1,5 @@
 /** Summarises methods for their callers, and selects the members that need evaluating. */
 @NullMarked
-package dev.fencing.code.summary;
+package dev.fencing.java.jobs.summaries;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,13 +1,13 @@
-package dev.fencing.code.assumptions;
+package dev.fencing.java.program.assumptions;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.allowance.AllowanceMessages;
-import dev.fencing.rule.allowance.AllowanceTerms;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sqlrules.allowance.AllowanceMessages;
+import dev.fencing.sqlrules.allowance.AllowanceTerms;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.List;

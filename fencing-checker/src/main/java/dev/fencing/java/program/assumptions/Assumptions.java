@@ -1,9 +1,9 @@
-package dev.fencing.code.assumptions;
+package dev.fencing.java.program.assumptions;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

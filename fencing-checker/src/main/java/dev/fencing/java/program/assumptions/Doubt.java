@@ -1,7 +1,7 @@
-package dev.fencing.code.assumptions;
+package dev.fencing.java.program.assumptions;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Span;
 
 /**
  * A place at which the check has lost sight, and the premise with which it can go on.

@@ -1,4 +1,4 @@
-package dev.fencing.code.assumptions;
+package dev.fencing.java.program.assumptions;
 
 /**
  * The premises of {@code @FencingAssumption}. The checker has its own copy, because it may run beside older

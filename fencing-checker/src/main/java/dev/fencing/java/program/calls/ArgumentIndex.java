@@ -1,7 +1,7 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeIndex;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.code.resolve.Member;
+import dev.fencing.java.program.resolve.Member;
 import java.util.AbstractList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,33 +13,33 @@ import org.jspecify.annotations.Nullable;
  * The methods to which a call leads. An interface may have thousands of implementations and as many calls, so those
  * calls share one list. It takes constant time to search it, or to use it as a key.
  */
-public final class Targets extends AbstractList<Member> implements RandomAccess {
-    public static final Targets NONE = new Targets(List.of());
+public final class CallTargets extends AbstractList<Member> implements RandomAccess {
+    public static final CallTargets NONE = new CallTargets(List.of());
 
     private final List<Member> members;
     private final int hash;
     private @Nullable Set<Member> set;
-    private @Nullable Targets withBody;
+    private @Nullable CallTargets withBody;
 
-    private Targets(List<Member> members) {
+    private CallTargets(List<Member> members) {
         this.members = members;
         this.hash = members.hashCode();
     }
 
-    public static Targets of(List<Member> members) {
-        if (members instanceof Targets shared) {
+    public static CallTargets of(List<Member> members) {
+        if (members instanceof CallTargets shared) {
             return shared;
         }
-        return members.isEmpty() ? NONE : new Targets(members);
+        return members.isEmpty() ? NONE : new CallTargets(members);
     }
 
     /** Returns those that pass a test; this very list if all do, so that it stays shared. */
-    public Targets filter(Predicate<Member> wanted) {
+    public CallTargets filter(Predicate<Member> wanted) {
         List<Member> kept = members.stream().filter(wanted).toList();
         return kept.size() == members.size() ? this : of(kept);
     }
 
-    Targets withBody() {
+    CallTargets withBody() {
         if (withBody == null) {
             withBody = filter(Member::hasBody);
         }

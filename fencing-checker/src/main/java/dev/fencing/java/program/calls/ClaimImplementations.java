@@ -1,15 +1,15 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.LambdaParameters;
-import dev.fencing.code.types.Lambdas;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.LambdaParameters;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,12 +1,12 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.code.resolve.CallIndex;
-import dev.fencing.code.resolve.CompiledPackage;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.types.Repositories;
+import dev.fencing.java.program.resolve.CallIndex;
+import dev.fencing.java.program.resolve.CompiledPackage;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

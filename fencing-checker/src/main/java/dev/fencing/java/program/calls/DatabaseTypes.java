@@ -1,13 +1,13 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.code.library.Conventions;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.java.libraries.Conventions;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.WrittenType;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.Callees;
-import dev.fencing.code.types.Repositories;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.CalleeResolver;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Selects the {@link Targets} of calls. Each answer depends only on its key, and not on the call, so that the
+ * Selects the {@link CallTargets} of calls. Each answer depends only on its key, and not on the call, so that the
  * implementations of a method are searched once for all of its calls.
  */
 public final class DispatchTables {
@@ -37,21 +37,21 @@ public final class DispatchTables {
 
     private record Overloads(Selector selector, List<Callee> declared) {}
 
-    private record InModule(Targets targets, Object module) {}
+    private record InModule(CallTargets targets, Object module) {}
 
     private record Implemented(Selector selector, InModule targets) {}
 
-    private record Fitted(Targets targets, Optional<List<StaticType>> arguments) {}
+    private record Fitted(CallTargets targets, Optional<List<StaticType>> arguments) {}
 
-    private record OnType(Targets targets, String type) {}
+    private record OnType(CallTargets targets, String type) {}
 
     private final CallGraph graph;
     private final ProgramIndex module;
     private final Map<Selector, List<String>> having = new HashMap<>();
-    private final Map<Overloads, Targets> selected = new HashMap<>();
-    private final Map<InModule, Targets> together = new HashMap<>();
-    private final Map<Implemented, Targets> implementations = new HashMap<>();
-    private final Map<Fitted, Targets> fitted = new HashMap<>();
+    private final Map<Overloads, CallTargets> selected = new HashMap<>();
+    private final Map<InModule, CallTargets> together = new HashMap<>();
+    private final Map<Implemented, CallTargets> implementations = new HashMap<>();
+    private final Map<Fitted, CallTargets> fitted = new HashMap<>();
     private final Map<OnType, ArgumentIndex<Member>> byArguments = new HashMap<>();
 
     DispatchTables(CallGraph graph) {
@@ -64,10 +64,10 @@ public final class DispatchTables {
      *
      * @param candidates the overloads in a type that fit the call
      */
-    Targets select(Selector selector, String owner, Function<String, List<Callee>> candidates) {
+    CallTargets select(Selector selector, String owner, Function<String, List<Callee>> candidates) {
         List<String> classes = having.computeIfAbsent(selector, this::having);
         if (classes.isEmpty()) {
-            return Targets.NONE;
+            return CallTargets.NONE;
         }
         List<Callee> declared = candidates.apply(owner);
         // The declaration may be in a class that is missing.
@@ -77,33 +77,33 @@ public final class DispatchTables {
     }
 
     /** Returns the targets that may be in one process with their caller. */
-    public Targets runningWith(Known caller, Targets targets) {
+    public CallTargets runningWith(Known caller, CallTargets targets) {
         return together.computeIfAbsent(
                 new InModule(targets, module.moduleOf(caller)),
                 key -> targets.filter(each -> module.runTogether(caller, each.in())));
     }
 
     /** Adds the overrides in local and compiled classes, and the implementations of a library's interface. */
-    Targets withImplementations(Known caller, Selector selector, Targets targets) {
+    CallTargets withImplementations(Known caller, Selector selector, CallTargets targets) {
         return implementations.computeIfAbsent(
                 new Implemented(selector, new InModule(targets, module.moduleOf(caller))),
                 key -> findImplementations(caller, selector, targets));
     }
 
     /** Returns the targets that the arguments of a call fit, each once. */
-    Targets fitting(Targets targets, Callees callees, Expression.Call call) {
+    CallTargets fitting(CallTargets targets, CalleeResolver callees, Expression.Call call) {
         return targets.isEmpty()
                 ? targets
                 : fitted.computeIfAbsent(
                         new Fitted(targets, callees.fittedArguments(call)),
-                        key -> Targets.of(targets.stream()
+                        key -> CallTargets.of(targets.stream()
                                 .filter(each -> callees.fits(call, each))
                                 .distinct()
                                 .toList()));
     }
 
     /** Leaves out targets that the type arguments of a receiver rule out, though not always all of them. */
-    public Targets candidates(Targets targets, StaticType receiver) {
+    public CallTargets candidates(CallTargets targets, StaticType receiver) {
         if (receiver.arguments().isEmpty() || targets.size() <= 1) {
             return targets;
         }
@@ -111,7 +111,7 @@ public final class DispatchTables {
                 new OnType(targets, receiver.name()),
                 key -> new ArgumentIndex<>(
                         graph, targets, each -> new ReceiverTypes(graph).implemented(each.className(), key.type())));
-        return Targets.of(index.candidates(receiver.arguments()));
+        return CallTargets.of(index.candidates(receiver.arguments()));
     }
 
     private List<String> having(Selector selector) {
@@ -124,14 +124,14 @@ public final class DispatchTables {
                 .toList();
     }
 
-    private Targets select(List<String> classes, Function<String, List<Callee>> overloads) {
-        return Targets.of(classes.stream()
+    private CallTargets select(List<String> classes, Function<String, List<Callee>> overloads) {
+        return CallTargets.of(classes.stream()
                 .flatMap(type -> overloads.apply(type).stream().flatMap(each -> graph.selected(type, each).stream()))
                 .distinct()
                 .toList());
     }
 
-    private Targets findImplementations(Known caller, Selector selector, Targets targets) {
+    private CallTargets findImplementations(Known caller, Selector selector, CallTargets targets) {
         String owner = selector.type();
         List<Member> found = new ArrayList<>(targets);
         List<Known> subclasses = selector.classes() == Classes.EXACT
@@ -152,7 +152,7 @@ public final class DispatchTables {
                     .filter(each -> module.isSubtype(each.className(), owner))
                     .forEach(found::add);
         }
-        return found.size() == targets.size() ? targets : Targets.of(found);
+        return found.size() == targets.size() ? targets : CallTargets.of(found);
     }
 
     private boolean isRepository(String type) {

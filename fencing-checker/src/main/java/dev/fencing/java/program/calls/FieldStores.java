@@ -1,14 +1,14 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,18 +1,18 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.TypeIndex;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.TypeIndex;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -30,9 +30,9 @@ public final class FrameworkCalls {
     private final List<Member> returning;
 
     private final TypeIndex byResult;
-    private final Map<List<String>, Targets> receivers = new HashMap<>();
-    private final Map<Targets, Targets> synchronous = new HashMap<>();
-    private final Map<Map.Entry<String, String>, Targets> injected = new HashMap<>();
+    private final Map<List<String>, CallTargets> receivers = new HashMap<>();
+    private final Map<CallTargets, CallTargets> synchronous = new HashMap<>();
+    private final Map<Map.Entry<String, String>, CallTargets> injected = new HashMap<>();
     private final boolean rerouted;
 
     private FrameworkCalls(CallGraph graph) {
@@ -95,15 +95,15 @@ public final class FrameworkCalls {
     }
 
     /** Returns the implementations of a library's method that is called on a field, which may hold any bean. */
-    public Targets injected(TypedBody body, Expression.Call call) {
+    public CallTargets injected(TypedBody body, Expression.Call call) {
         if (body.field(body.receiver(call))
                 .filter(field -> field.field().initializer().isEmpty())
                 .isEmpty()) {
-            return Targets.NONE;
+            return CallTargets.NONE;
         }
         return injected.computeIfAbsent(
                 Map.entry(body.owner(call), call.name()),
-                key -> Targets.of(module.implementations().named(key.getKey()).stream()
+                key -> CallTargets.of(module.implementations().named(key.getKey()).stream()
                         .flatMap(type -> graph.declared(type.type().qualifiedName(), call.name()).stream())
                         .toList()));
     }
@@ -116,7 +116,7 @@ public final class FrameworkCalls {
     }
 
     /** Returns the listeners that may receive an argument of a call. */
-    public Targets receivers(TypedBody body, Expression.Call call) {
+    public CallTargets receivers(TypedBody body, Expression.Call call) {
         return receivers.computeIfAbsent(argumentTypes(body, call), this::findReceivers);
     }
 
@@ -168,10 +168,11 @@ public final class FrameworkCalls {
         return module.qualified(method.resultArguments().stream().findFirst().orElse(method.result()), member.in());
     }
 
-    private Targets findReceivers(List<String> types) {
+    private CallTargets findReceivers(List<String> types) {
         List<Member> candidates =
                 types.stream().allMatch(this::isDefinite) ? related(listeners, byEvent, types) : listeners;
-        return Targets.of(candidates).filter(listener -> types.stream().anyMatch(type -> !isUnrelated(listener, type)));
+        return CallTargets.of(candidates)
+                .filter(listener -> types.stream().anyMatch(type -> !isUnrelated(listener, type)));
     }
 
     private static List<Member> related(List<Member> members, TypeIndex index, List<String> types) {

@@ -1,9 +1,9 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.Generics;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.StaticType;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.resolve.Generics;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.StaticType;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -1,22 +1,22 @@
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
-import dev.fencing.code.calls.DispatchTables.Classes;
-import dev.fencing.code.calls.DispatchTables.Selector;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.types.Lambdas;
-import dev.fencing.code.types.Repositories;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.DispatchTables.Classes;
+import dev.fencing.java.program.calls.DispatchTables.Selector;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class TypedBody {
     private final Member member;
     private final BodySyntax syntax;
     private final BodyTypes types;
-    private final IdentityHashMap<Expression, Targets> targets = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, CallTargets> targets = new IdentityHashMap<>();
     private final IdentityHashMap<Expression, List<Member>> reached = new IdentityHashMap<>();
     private final IdentityHashMap<Expression, Optional<KnownField>> fields = new IdentityHashMap<>();
 
@@ -98,7 +98,7 @@ public final class TypedBody {
 
     /** Returns the methods of the application that a call may reach: its declaration, then the overrides. */
     public List<Member> targets(Expression.Call call) {
-        Targets known = targets.get(call);
+        CallTargets known = targets.get(call);
         if (known == null) {
             known = graph.dispatch().runningWith(member.in(), withOtherReceivers(call, resolve(call)));
             targets.put(call, known);
@@ -114,8 +114,8 @@ public final class TypedBody {
     public List<Member> reached(Expression.Call call) {
         List<Member> known = reached.get(call);
         if (known == null) {
-            Targets all = graph.dispatch()
-                    .withImplementations(member.in(), selector(call, owner(call)), Targets.of(targets(call)));
+            CallTargets all = graph.dispatch()
+                    .withImplementations(member.in(), selector(call, owner(call)), CallTargets.of(targets(call)));
             known = graph.dispatch().fitting(fittingReceiver(all, receiver(call)), types.callees(), call);
             reached.put(call, known);
         }
@@ -129,7 +129,7 @@ public final class TypedBody {
                         && !Lambdas.of(module).implementing(owner(call)).isEmpty());
     }
 
-    private Targets fittingReceiver(Targets methods, Expression receiver) {
+    private CallTargets fittingReceiver(CallTargets methods, Expression receiver) {
         List<Optional<String>> created =
                 syntax.sources().ends(receiver).stream().map(this::createdClass).toList();
         // The class is known exactly, as in: final Port dry = new DryRun().
@@ -180,7 +180,7 @@ public final class TypedBody {
 
     /** Returns the targets of a call that have code. */
     public List<Member> targetsWithBody(Expression.Call call) {
-        return Targets.of(targets(call)).withBody();
+        return CallTargets.of(targets(call)).withBody();
     }
 
     /** Returns the collection or stream whose elements a callback receives in the parameter of this name. */
@@ -238,23 +238,23 @@ public final class TypedBody {
     }
 
     /** Adds the targets for the other classes of a receiver such as {@code flag ? dryRun : cleaner}. */
-    private Targets withOtherReceivers(Expression.Call call, Targets found) {
+    private CallTargets withOtherReceivers(Expression.Call call, CallTargets found) {
         List<StaticType> others = found.isEmpty() ? List.of() : types.otherTypes(receiver(call));
-        Targets all = found;
+        CallTargets all = found;
         for (StaticType other : others) {
             all = union(all, dispatch(call, other.name(), new Selector(other.name(), Classes.ALL, call.name())));
         }
         return all;
     }
 
-    private Targets resolve(Expression.Call call) {
+    private CallTargets resolve(Expression.Call call) {
         if (call.name().equals("this") || call.name().equals("super")) {
-            String type = type(new Expression.Name(call.span(), call.name(), Facts.NONE))
+            String type = type(new Expression.Name(call.span(), call.name(), CompilerFacts.NONE))
                     .name();
             return dispatch(call, type, new Selector(type, Classes.EXACT, BodySyntax.CONSTRUCTOR));
         }
         for (String owner : types.possibleOwners(call)) {
-            Targets found = dispatch(call, owner, selector(call, owner));
+            CallTargets found = dispatch(call, owner, selector(call, owner));
             if (found.isEmpty()) {
                 continue;
             } else if (stored(StaticType.of(owner)).isPresent()) {
@@ -263,16 +263,16 @@ public final class TypedBody {
                 return union(found, dispatch(call, owner, new Selector(fragment, Classes.FRAGMENTS, call.name())));
             } else if (syntax.isReference(call) && types.isStatic(call) && !types.passesValue(call)) {
                 // A fluent getter and setter share their name.
-                Targets getters = found.filter(each ->
+                CallTargets getters = found.filter(each ->
                         each.method().parameters().isEmpty() && !each.method().isVoid());
                 return getters.isEmpty() ? found : getters;
             }
             return found;
         }
-        return Targets.NONE;
+        return CallTargets.NONE;
     }
 
-    private Targets dispatch(Expression.Call call, String owner, Selector selector) {
+    private CallTargets dispatch(Expression.Call call, String owner, Selector selector) {
         return graph.dispatch()
                 .select(selector, owner, type -> types.callees().candidates(call, type, selector.name()));
     }
@@ -281,8 +281,9 @@ public final class TypedBody {
         return new Selector(owner, isVirtual(call) ? Classes.ALL : Classes.EXACT, call.name());
     }
 
-    private static Targets union(Targets one, Targets other) {
-        return Targets.of(Stream.concat(one.stream(), other.stream()).distinct().toList());
+    private static CallTargets union(CallTargets one, CallTargets other) {
+        return CallTargets.of(
+                Stream.concat(one.stream(), other.stream()).distinct().toList());
     }
 
     private boolean isVirtual(Expression.Call call) {

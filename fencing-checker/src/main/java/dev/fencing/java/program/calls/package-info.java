@@ -1,5 +1,5 @@
 /** The typed call graph of an application, across its sources and compiled modules. */
 @NullMarked
-package dev.fencing.code.calls;
+package dev.fencing.java.program.calls;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.fencing.code.classpath;
+package dev.fencing.java.program.classpath;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.fencing.code.classpath;
+package dev.fencing.java.program.classpath;
 
 import java.util.List;
 import java.util.Objects;

@@ -1,14 +1,14 @@
-package dev.fencing.code.classpath;
+package dev.fencing.java.program.classpath;
 
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.code.resolve.CompiledPackage;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.program.resolve.ClasspathLookup;
+import dev.fencing.java.program.resolve.CompiledPackage;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,16 +1,16 @@
-package dev.fencing.code.classpath;
+package dev.fencing.java.program.classpath;
 
-import dev.fencing.code.library.EntityMapping;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.TypeParameter;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.java.libraries.EntityMapping;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.TypeParameter;
+import dev.fencing.java.syntax.tree.WrittenType;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,7 +85,7 @@ public final class ClassSignatures {
     public static TypeDeclaration ofEnum(TypeElement type) {
         TypeDeclaration plain = of(type);
         Expression created =
-                new Expression.New(NOWHERE, plain.qualifiedName(), List.of(), Optional.empty(), Facts.NONE);
+                new Expression.New(NOWHERE, plain.qualifiedName(), List.of(), Optional.empty(), CompilerFacts.NONE);
         List<Field> fields = new ArrayList<>(plain.fields());
         for (Element member : type.getEnclosedElements()) {
             if (member.getKind() == ElementKind.ENUM_CONSTANT) {
@@ -212,7 +212,7 @@ public final class ClassSignatures {
         } else if (value instanceof AnnotationMirror inner) {
             return new Expression.Annotated(NOWHERE, annotation(inner));
         } else if (value instanceof VariableElement constant) {
-            return new Expression.Name(NOWHERE, constant.getSimpleName().toString(), Facts.NONE);
+            return new Expression.Name(NOWHERE, constant.getSimpleName().toString(), CompilerFacts.NONE);
         } else if (value instanceof TypeMirror literal) {
             return new Expression.ClassLiteral(NOWHERE, name(literal));
         }

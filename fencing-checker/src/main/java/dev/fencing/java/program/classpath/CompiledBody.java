@@ -1,12 +1,12 @@
-package dev.fencing.code.classpath;
+package dev.fencing.java.program.classpath;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.SqlText;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -220,7 +220,7 @@ final class CompiledBody {
         String owner = Bytecode.qualified(field.owner);
         Expression holder =
                 code < Opcodes.GETFIELD ? name(owner) : new Expression.Cast(ALL, owner, peek(reads ? 0 : 1));
-        Expression select = new Expression.Select(ALL, holder, field.name, Facts.NONE);
+        Expression select = new Expression.Select(ALL, holder, field.name, CompilerFacts.NONE);
         if (!reads) {
             assign(select, peek(0));
         }
@@ -232,7 +232,7 @@ final class CompiledBody {
         String owner = Bytecode.qualified(method.owner);
         Expression receiver = code == Opcodes.INVOKESTATIC ? name(owner) : peek(arguments.size());
         if (method.name.equals("<init>") && receiver instanceof Expression.Name created && !Trees.isThis(created)) {
-            declare(created.name(), new Expression.New(ALL, owner, arguments, Optional.empty(), Facts.NONE));
+            declare(created.name(), new Expression.New(ALL, owner, arguments, Optional.empty(), CompilerFacts.NONE));
             return OPAQUE;
         }
         Expression typed = code == Opcodes.INVOKESTATIC
@@ -240,7 +240,7 @@ final class CompiledBody {
                 : new Expression.Cast(
                         ALL, owner, code == Opcodes.INVOKESPECIAL && Trees.isThis(receiver) ? name("super") : receiver);
         String type = Bytecode.qualified(Type.getReturnType(method.desc));
-        Facts facts = new Facts(Optional.of(type), Optional.empty(), Optional.empty());
+        CompilerFacts facts = new CompilerFacts(Optional.of(type), Optional.empty(), Optional.empty());
         Expression result = declare(new Expression.Call(ALL, Optional.of(typed), method.name, arguments, facts));
         return type.equals("void") ? OPAQUE : result;
     }
@@ -251,7 +251,7 @@ final class CompiledBody {
                     ALL,
                     captured.isEmpty() ? name(Bytecode.qualified(method.getOwner())) : captured.get(0),
                     method.getName(),
-                    Facts.NONE,
+                    CompilerFacts.NONE,
                     Optional.empty());
         }
         MethodNode code = file.methods(method.getName()).get(0);
@@ -312,6 +312,6 @@ final class CompiledBody {
     }
 
     private static Expression name(String name) {
-        return new Expression.Name(ALL, name, Facts.NONE);
+        return new Expression.Name(ALL, name, CompilerFacts.NONE);
     }
 }

@@ -1,8 +1,7 @@
-package dev.fencing.code.classpath;
+package dev.fencing.java.program.classpath;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.resolve.CompiledPackage;
-import dev.fencing.code.resolve.Methods;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.program.resolve.CompiledPackage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,5 @@
 /** Describes compiled classes through the compiler's language model, for both front ends. */
 @NullMarked
-package dev.fencing.code.classpath;
+package dev.fencing.java.program.classpath;
 
 import org.jspecify.annotations.NullMarked;

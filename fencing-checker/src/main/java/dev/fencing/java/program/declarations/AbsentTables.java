@@ -1,10 +1,10 @@
-package dev.fencing.code.declarations;
+package dev.fencing.java.program.declarations;
 
-import dev.fencing.code.declarations.MappedTables.Mistake;
-import dev.fencing.code.mapping.NameFacts;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Span;
-import dev.fencing.table.TableName;
+import dev.fencing.java.program.declarations.MappedTables.Mistake;
+import dev.fencing.java.program.mapping.NameFacts;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.TableName;
 import java.util.Optional;
 import java.util.function.Function;
 

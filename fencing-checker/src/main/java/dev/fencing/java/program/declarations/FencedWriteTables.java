@@ -1,8 +1,8 @@
-package dev.fencing.code.declarations;
+package dev.fencing.java.program.declarations;
 
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.table.TableName;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.TableName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,28 +1,28 @@
-package dev.fencing.code.declarations;
+package dev.fencing.java.program.declarations;
 
-import dev.fencing.code.declarations.MappedTables.Mistake;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.ClassMappings;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.EntityTables;
-import dev.fencing.code.mapping.PrimaryNames;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.EntityName;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.Identifier;
-import dev.fencing.table.Spelling;
-import dev.fencing.table.TableName;
-import dev.fencing.table.TableOptions;
+import dev.fencing.java.program.declarations.MappedTables.Mistake;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.ClassMappings;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.EntityTables;
+import dev.fencing.java.program.mapping.PrimaryNames;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.EntityName;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.Identifier;
+import dev.fencing.sql.tables.Spelling;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.TableOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,7 +63,7 @@ public final class TableDeclarations {
 
     /**
      * The tables that a module declares. The table of an entity has a provisional name, until
-     * {@link dev.fencing.table.Naming#apply} gives it the real one.
+     * {@link dev.fencing.sql.tables.Naming#apply} gives it the real one.
      *
      * @throws DeclarationException if a declaration names no table, or two of one table do not agree; the message is
      *     one sentence

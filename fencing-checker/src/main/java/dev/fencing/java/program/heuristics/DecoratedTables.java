@@ -1,15 +1,15 @@
-package dev.fencing.code.heuristics;
+package dev.fencing.java.program.heuristics;
 
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Value;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

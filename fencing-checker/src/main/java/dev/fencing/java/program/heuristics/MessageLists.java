@@ -1,14 +1,14 @@
-package dev.fencing.code.heuristics;
+package dev.fencing.java.program.heuristics;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.classify.Sentences;
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.TextExpression;
+import dev.fencing.sqlrules.classify.Sentences;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
-package dev.fencing.code.heuristics;
+package dev.fencing.java.program.heuristics;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

@@ -1,11 +1,11 @@
-package dev.fencing.code.heuristics;
+package dev.fencing.java.program.heuristics;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.classify.SqlShapes;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
+import dev.fencing.sqlrules.classify.SqlShapes;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;

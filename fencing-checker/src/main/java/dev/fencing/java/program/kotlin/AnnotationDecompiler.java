@@ -1,6 +1,6 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.ClassFile.Declared;
+import dev.fencing.java.program.classpath.ClassFile.Declared;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +13,7 @@ import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Writes the annotations of a declaration as Java source. */
-record Annotations(Unit unit, int declaration) {
+record AnnotationDecompiler(DecompilationUnit unit, int declaration) {
 
     private static final Pattern OF_COMPILER = Pattern.compile("kotlin\\..*|.*\\.jetbrains\\.annotations\\..*");
 
@@ -39,7 +39,7 @@ record Annotations(Unit unit, int declaration) {
                 .filter(each -> !OF_COMPILER
                         .matcher(Type.getType(each.desc).getClassName())
                         .matches())
-                .flatMap(Annotations::repeated)
+                .flatMap(AnnotationDecompiler::repeated)
                 .map(each -> value(each) + " ")
                 .collect(Collectors.joining());
     }
@@ -64,7 +64,7 @@ record Annotations(Unit unit, int declaration) {
                     + value(annotation.values.get(i + 1)));
         }
         String simple = type.substring(type.lastIndexOf('.') + 1);
-        return Marks.position(unit.source().annotation(simple, declaration)) + "@" + unit.imported(type)
+        return TextMarks.position(unit.source().annotation(simple, declaration)) + "@" + unit.imported(type)
                 + (values.isEmpty() ? "" : "(" + String.join(", ", values) + ")");
     }
 
@@ -82,7 +82,7 @@ record Annotations(Unit unit, int declaration) {
         } else if (value instanceof Number number) {
             return StackValue.number(number).text();
         }
-        return value instanceof Boolean ? value.toString() : Marks.literal(value.toString());
+        return value instanceof Boolean ? value.toString() : TextMarks.literal(value.toString());
     }
 
     private String type(String descriptor) {

@@ -1,6 +1,6 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinLibrary;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,25 +32,26 @@ final class BlockBuilder {
     private record Step(List<Line> lines, List<Jump> jumps) {}
 
     /** One instruction, or a loop or {@code try} statement, with the targets of its forward jumps. */
-    private record Part(int start, int end, List<Code.Handler> handlers, boolean isLoop, TreeSet<Integer> targets) {}
+    private record Part(
+            int start, int end, List<MethodInstructions.Handler> handlers, boolean isLoop, TreeSet<Integer> targets) {}
 
     private static final Line OPEN = new Line("", "", "{");
     private static final Line CLOSE = new Line("", "", "}");
 
-    private final Unit unit;
-    private final Code code;
+    private final DecompilationUnit unit;
+    private final MethodInstructions code;
     private final NavigableMap<Integer, Step> steps = new TreeMap<>();
     private final List<Line> first = new ArrayList<>();
     private final List<Line> last = new ArrayList<>();
     private final Map<String, String> types = new LinkedHashMap<>();
     private final Map<Integer, Integer> lastBackEdges = new HashMap<>();
     private final Map<Integer, String> caught = new HashMap<>();
-    private final Set<Code.Handler> open = new HashSet<>();
+    private final Set<MethodInstructions.Handler> open = new HashSet<>();
     private final Map<Integer, String> exits = new HashMap<>();
     private final Map<Integer, String> loops = new HashMap<>();
     private final Set<String> usedLabels = new HashSet<>();
 
-    BlockBuilder(Unit unit, Code code) {
+    BlockBuilder(DecompilationUnit unit, MethodInstructions code) {
         this.unit = unit;
         this.code = code;
         code.instructions().keySet().forEach(at -> steps.put(at, new Step(new ArrayList<>(), new ArrayList<>())));
@@ -65,7 +66,7 @@ final class BlockBuilder {
     String declare(String name, String type) {
         String variable = unit.newName(name);
         types.put(variable, type);
-        return Marks.variable(variable);
+        return TextMarks.variable(variable);
     }
 
     /** Lets a variable hold objects of any class. */
@@ -100,7 +101,7 @@ final class BlockBuilder {
 
     /** Returns the mark of the exception in a handler. */
     String caughtAt(int handler) {
-        return Marks.variable(caught.computeIfAbsent(handler, key -> unit.newName("e")));
+        return TextMarks.variable(caught.computeIfAbsent(handler, key -> unit.newName("e")));
     }
 
     /** Returns the Java source. */
@@ -131,7 +132,7 @@ final class BlockBuilder {
     /** Returns the outermost statement that begins at an offset. */
     private Part part(int start, int limit) {
         int backEdge = loops.containsKey(start) ? -1 : lastBackEdges.getOrDefault(start, -1);
-        List<Code.Handler> handlers = handlersOf(start);
+        List<MethodInstructions.Handler> handlers = handlersOf(start);
         boolean isLoop = backEdge >= 0
                 && (handlers.isEmpty() || backEdge >= handlers.get(0).at());
         int end = code.next(
@@ -143,7 +144,7 @@ final class BlockBuilder {
         if (isLoop) {
             for (Integer at = start; at != null && at < end; at = steps.higherKey(at)) {
                 end = Math.max(end, code.next(lastBackEdges.getOrDefault(at, -1)));
-                for (Code.Handler inner : handlersOf(at)) {
+                for (MethodInstructions.Handler inner : handlersOf(at)) {
                     end = Math.max(end, endOfHandler(at, inner.at(), limit));
                 }
             }
@@ -159,10 +160,10 @@ final class BlockBuilder {
     }
 
     /** Returns the handlers of the outermost {@code try} that begins at an offset. */
-    private List<Code.Handler> handlersOf(int start) {
-        List<Code.Handler> all = open.stream()
+    private List<MethodInstructions.Handler> handlersOf(int start) {
+        List<MethodInstructions.Handler> all = open.stream()
                 .filter(each -> each.start() == start)
-                .sorted(Comparator.comparingInt(Code.Handler::at))
+                .sorted(Comparator.comparingInt(MethodInstructions.Handler::at))
                 .toList();
         return all.stream()
                 .filter(each -> each.end() == all.get(all.size() - 1).end())
@@ -175,7 +176,7 @@ final class BlockBuilder {
                         steps.headMap(handler).values().stream()
                                 .flatMap(step -> step.jumps().stream())
                                 .map(Jump::target),
-                        open.stream().filter(each -> each.start() < start).map(Code.Handler::at))
+                        open.stream().filter(each -> each.start() < start).map(MethodInstructions.Handler::at))
                 .filter(target -> target > handler)
                 .reduce(limit, Math::min);
     }
@@ -283,11 +284,11 @@ final class BlockBuilder {
     }
 
     private List<Line> attempt(Part part) {
-        List<Code.Handler> handlers = part.handlers();
+        List<MethodInstructions.Handler> handlers = part.handlers();
         handlers.forEach(open::remove);
         List<Line> lines = braces("try", range(part.start(), handlers.get(0).at()));
         for (int i = 0; i < handlers.size(); i++) {
-            Code.Handler handler = handlers.get(i);
+            MethodInstructions.Handler handler = handlers.get(i);
             lines.addAll(braces(
                     "catch (" + unit.classes().type(handler.type()) + " " + caughtAt(handler.at()) + ")",
                     range(
@@ -321,7 +322,7 @@ final class BlockBuilder {
             } else if (line.equals(CLOSE)) {
                 enclosing.pop();
             }
-            Marks.VARIABLE
+            TextMarks.VARIABLE
                     .matcher(line.text())
                     .results()
                     .map(use -> use.group(1))
@@ -349,7 +350,7 @@ final class BlockBuilder {
                         && !line.text().equals("null");
                 source.append(infers ? "var" : type).append(' ');
             }
-            source.append(Marks.variable(line.variable()) + " = " + line.text() + ";\n");
+            source.append(TextMarks.variable(line.variable()) + " = " + line.text() + ";\n");
         }
         return source.toString();
     }

@@ -1,10 +1,10 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.BytecodeInstruction;
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.library.KotlinHint;
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinHint;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.classpath.BytecodeInstruction;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /** Decompiles the instructions of one method, by running them on a stack of Java expressions. */
-final class Body {
+final class BodyDecompiler {
 
     /**
      * What a body runs with.
@@ -40,25 +40,25 @@ final class Body {
             Function<Ref, Optional<StackValue>> captured,
             String result,
             int position,
-            Construction construction) {
+            InitializerFacts construction) {
 
         Context(
                 Map<Integer, StackValue> slots,
                 Function<Ref, Optional<StackValue>> captured,
                 String result,
                 int position) {
-            this(slots, captured, result, position, new Construction(false));
+            this(slots, captured, result, position, new InitializerFacts(false));
         }
     }
 
     /** The stack with which an instruction passes control on. */
     private record Edge(int from, List<StackValue> stack) {}
 
-    private final Unit unit;
+    private final DecompilationUnit unit;
     private final ClassFile file;
-    private final Code code;
+    private final MethodInstructions code;
     private final Context context;
-    private final Webs webs;
+    private final SlotVariables webs;
     private final BlockBuilder statements;
     private final List<StackValue> stack = new ArrayList<>();
     private final Map<Integer, StackValue> variables = new HashMap<>();
@@ -71,12 +71,12 @@ final class Body {
     private boolean isInlined;
     private boolean isStraight = true;
 
-    Body(Unit unit, ClassFile file, Code code, Context context) {
+    BodyDecompiler(DecompilationUnit unit, ClassFile file, MethodInstructions code, Context context) {
         this.unit = unit;
         this.file = file;
         this.code = code;
         this.context = context;
-        this.webs = new Webs(code);
+        this.webs = new SlotVariables(code);
         this.statements = new BlockBuilder(unit, code);
         this.position = context.position();
         code.instructions()
@@ -117,7 +117,7 @@ final class Body {
     }
 
     /** Runs this code as part of a caller, and returns the value that it leaves, if it leaves one. */
-    Optional<StackValue> inlineInto(Body caller) {
+    Optional<StackValue> inlineInto(BodyDecompiler caller) {
         return unit.nested(code.instructions().size(), () -> {
             isInlined = true;
             run();
@@ -135,7 +135,7 @@ final class Body {
         });
     }
 
-    Unit unit() {
+    DecompilationUnit unit() {
         return unit;
     }
 
@@ -156,12 +156,12 @@ final class Body {
     }
 
     String mark() {
-        return Marks.position(position);
+        return TextMarks.position(position);
     }
 
     /** Returns the marks for the text of the current call. */
     String callMark() {
-        return mark() + Marks.call(call);
+        return mark() + TextMarks.call(call);
     }
 
     void dropCall(CallLedger.Dropped rule) {
@@ -200,7 +200,7 @@ final class Body {
         } else if (value.isStable()) {
             value.parts().forEach(this::discard);
         } else if (value.kind() != StackValue.Kind.LAMBDA
-                && Marks.POSITION.matcher(value.text()).lookingAt()
+                && TextMarks.POSITION.matcher(value.text()).lookingAt()
                 && KotlinHint.strip(value.text()).endsWith(")")) {
             emit(value.text() + ";");
         } else if (value.text().contains("(") || value.text().contains(KotlinHint.OR_THROW.comment())) {
@@ -270,8 +270,8 @@ final class Body {
     }
 
     private void run() {
-        Map<Integer, String> handlers =
-                code.handlers().stream().collect(Collectors.toMap(Code.Handler::at, Code.Handler::type));
+        Map<Integer, String> handlers = code.handlers().stream()
+                .collect(Collectors.toMap(MethodInstructions.Handler::at, MethodInstructions.Handler::type));
         at = code.instructions().firstKey();
         context.slots().forEach(this::bind);
         edges.put(at, List.of(new Edge(at, List.of())));
@@ -297,7 +297,7 @@ final class Body {
     }
 
     private void bind(int slot, StackValue value) {
-        int variable = webs.stored(Webs.onEntry(slot));
+        int variable = webs.stored(SlotVariables.onEntry(slot));
         if (webs.isReassigned(variable)) {
             StackValue copy = newVariable("parameter", value.type());
             statements.assignFirst(copy.text(), value.to(value.type()));
@@ -346,13 +346,13 @@ final class Body {
 
     private void execute(BytecodeInstruction opcode) {
         int op = opcode.code();
-        Optional<StackValue> constant = Operations.constant(opcode);
+        Optional<StackValue> constant = StackOperations.constant(opcode);
         if (constant.isPresent()) {
             push(constant.get());
         } else if (!opcode.targets().isEmpty()) {
             branch(opcode);
         } else if (opcode.node() instanceof LdcInsnNode load) {
-            push(Fields.constant(this, load.cst));
+            push(FieldDecompiler.constant(this, load.cst));
         } else if (op == Opcodes.ILOAD) {
             push(variables.getOrDefault(webs.loaded(at), StackValue.UNKNOWN));
         } else if (op == Opcodes.ISTORE) {
@@ -364,15 +364,15 @@ final class Body {
         } else if (op >= Opcodes.POP && op <= Opcodes.SWAP) {
             rearrange(op);
         } else if (op >= Opcodes.IADD && op <= Opcodes.DCMPG) {
-            push(Operations.arithmetic(op, this));
+            push(StackOperations.arithmetic(op, this));
         } else if (op >= Opcodes.IRETURN && op <= Opcodes.RETURN) {
             leave(op);
         } else if (op >= Opcodes.GETSTATIC && op <= Opcodes.PUTFIELD) {
-            new Fields(this).access(op, opcode.member().orElseThrow(), isStraight);
+            new FieldDecompiler(this).access(op, opcode.member().orElseThrow(), isStraight);
         } else if (op >= Opcodes.INVOKEVIRTUAL && op <= Opcodes.INVOKEINTERFACE) {
             Ref method = opcode.member().orElseThrow();
             call = unit.ledger().expect(method.owner() + "." + method.name());
-            new Calls(this).invoke(op, unit.classes().inPart(method));
+            new CallDecompiler(this).invoke(op, unit.classes().inPart(method));
         } else if (opcode.node() instanceof InvokeDynamicInsnNode dynamic) {
             call = unit.ledger().expect(dynamic.name);
             push(new ClosureDecompiler(this).dynamic(dynamic));
@@ -383,7 +383,7 @@ final class Body {
         } else if (code.checksForNull(at)) {
             push(pop().with(KotlinHint.NOT_NULL));
         } else if (op != Opcodes.NOP) {
-            new Fields(this).arrayOrType(opcode, fillsArray(code.next(at)));
+            new FieldDecompiler(this).arrayOrType(opcode, fillsArray(code.next(at)));
         }
     }
 
@@ -395,7 +395,7 @@ final class Body {
 
     private void store(StackValue value) {
         int variable = webs.stored(at);
-        Optional<Code.Local> local = code.local(webs.slot(at), code.next(at));
+        Optional<MethodInstructions.Local> local = code.local(webs.slot(at), code.next(at));
         boolean isReassigned = webs.isReassigned(variable);
         if (!isReassigned
                 && KotlinLibrary.isPair(value.type())
@@ -420,7 +420,7 @@ final class Body {
         }
         stack.replaceAll(this::stable);
         StackValue target = variables.computeIfAbsent(variable, key -> {
-            String type = local.map(Code.Local::type)
+            String type = local.map(MethodInstructions.Local::type)
                     .filter(each ->
                             !each.equals(StackValue.OBJECT) && (isReassigned || KotlinClasses.isPrimitive(each)))
                     .orElse(value.type());
@@ -444,7 +444,7 @@ final class Body {
 
     private void rearrange(int op) {
         if (op <= Opcodes.POP2) {
-            pop(Operations.values(stack, 0, op == Opcodes.POP ? 1 : 2)).forEach(this::discard);
+            pop(StackOperations.values(stack, 0, op == Opcodes.POP ? 1 : 2)).forEach(this::discard);
             return;
         }
         if (op != Opcodes.DUP || !stack.get(stack.size() - 1).isStable()) {
@@ -453,10 +453,10 @@ final class Body {
         if (op == Opcodes.SWAP) {
             Collections.swap(stack, stack.size() - 1, stack.size() - 2);
         } else {
-            int copied = Operations.values(stack, 0, 1 + (op - Opcodes.DUP) / 3);
+            int copied = StackOperations.values(stack, 0, 1 + (op - Opcodes.DUP) / 3);
             int from = stack.size() - copied;
             stack.addAll(
-                    from - Operations.values(stack, copied, (op - Opcodes.DUP) % 3),
+                    from - StackOperations.values(stack, copied, (op - Opcodes.DUP) % 3),
                     List.copyOf(stack.subList(from, stack.size())));
         }
     }
@@ -490,7 +490,7 @@ final class Body {
         }
         jumps.add(
                 opcode.fallsThrough()
-                        ? Operations.test(opcode, this, mark())
+                        ? StackOperations.test(opcode, this, mark())
                         : new BlockBuilder.Jump("", "", targets.get(0)));
         if (opcode.fallsThrough() && pushesTruthValue(jumps.get(0))) {
             return;

@@ -1,11 +1,11 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.BytecodeInstruction;
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Declared;
-import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.kotlin.CallLedger.Dropped;
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.classpath.BytecodeInstruction;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Declared;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
+import dev.fencing.java.program.kotlin.CallLedger.Dropped;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 
 /** Decompiles calls. It replaces those of the compiler's own methods by what the Kotlin source says. */
-record Calls(Body body) {
+record CallDecompiler(BodyDecompiler body) {
 
     private static final String CONSTRUCTOR = "<init>";
     private static final String DEFAULT = "$default";
@@ -51,7 +51,7 @@ record Calls(Body body) {
                     .toList();
             List<String> types = Stream.concat(receiver.map(StackValue::type).stream(), method.parameters().stream())
                     .toList();
-            inline(owner.orElseThrow(), new Code(declared.get()), Body.slots(values, types))
+            inline(owner.orElseThrow(), new MethodInstructions(declared.get()), BodyDecompiler.slots(values, types))
                     .ifPresent(body::push);
         } else if (method.owner().endsWith("$DefaultImpls")) {
             String type = method.owner().substring(0, method.owner().lastIndexOf('$'));
@@ -108,9 +108,10 @@ record Calls(Body body) {
                         && getters.returnsOwnField(method));
     }
 
-    private Optional<StackValue> inline(ClassFile owner, Code code, Map<Integer, StackValue> slots) {
-        Body.Context context = new Body.Context(slots, field -> Optional.empty(), StackValue.OBJECT, body.position());
-        return new Body(body.unit(), owner, code, context).inlineInto(body);
+    private Optional<StackValue> inline(ClassFile owner, MethodInstructions code, Map<Integer, StackValue> slots) {
+        BodyDecompiler.Context context =
+                new BodyDecompiler.Context(slots, field -> Optional.empty(), StackValue.OBJECT, body.position());
+        return new BodyDecompiler(body.unit(), owner, code, context).inlineInto(body);
     }
 
     private void construct(Ref method, StackValue created, List<StackValue> arguments) {
@@ -139,8 +140,8 @@ record Calls(Body body) {
                 : stub.name().substring(0, stub.name().length() - DEFAULT.length());
         String type = stub.owner().replaceFirst("\\$DefaultImpls$", "");
         Optional<ClassFile> owner = classes().find(stub.owner());
-        Optional<Code> code = owner.flatMap(
-                file -> file.method(stub.name(), stub.parameters()).map(Code::new));
+        Optional<MethodInstructions> code = owner.flatMap(
+                file -> file.method(stub.name(), stub.parameters()).map(MethodInstructions::new));
         int count = given.size() - 1;
         boolean hasMasks = !isConstructor
                 || code.map(each ->
@@ -175,16 +176,16 @@ record Calls(Body body) {
     }
 
     /** Evaluates default values from the method that the compiler has made for them. */
-    private record Defaults(Calls calls, ClassFile owner, Ref stub, Optional<StackValue> created) {
+    private record Defaults(CallDecompiler calls, ClassFile owner, Ref stub, Optional<StackValue> created) {
 
         /** Each default is compiled to: load a mask, push a bit, and, jump if zero, the value, store. */
         void fill(List<StackValue> arguments, List<StackValue> masks) {
             Declared method = owner.method(stub.name(), stub.parameters()).orElseThrow();
-            Code code = new Code(method);
+            MethodInstructions code = new MethodInstructions(method);
             List<String> types = Stream.concat(created.map(StackValue::type).stream(), stub.parameters().stream())
                     .toList();
-            List<Integer> slots =
-                    List.copyOf(new TreeSet<>(Body.slots(Collections.nCopies(types.size(), StackValue.NULL), types)
+            List<Integer> slots = List.copyOf(
+                    new TreeSet<>(BodyDecompiler.slots(Collections.nCopies(types.size(), StackValue.NULL), types)
                             .keySet()));
             int first = created.isPresent() ? 1 : 0;
             for (int at : code.instructions().keySet()) {
@@ -199,11 +200,11 @@ record Calls(Body body) {
                         || mask >= masks.size()) {
                     continue;
                 }
-                StackValue bits = Operations.constant(bit).orElseThrow();
+                StackValue bits = StackOperations.constant(bit).orElseThrow();
                 if ((number(masks.get(mask)) & number(bits)) != 0) {
                     int store = code.previous(code.at(at).targets().get(0));
                     int index = slots.indexOf(code.at(store).operand()) - first;
-                    Code value = new Code(method);
+                    MethodInstructions value = new MethodInstructions(method);
                     value.restrictTo(code.next(at), store);
                     for (int i = 0; i < index; i++) {
                         int slot = slots.get(first + i);
@@ -216,7 +217,7 @@ record Calls(Body body) {
                     if (code.at(store).code() == Opcodes.ISTORE) {
                         arguments.set(
                                 index,
-                                calls.inline(owner, value, Body.slots(known, types))
+                                calls.inline(owner, value, BodyDecompiler.slots(known, types))
                                         .orElse(StackValue.UNKNOWN));
                     }
                 }

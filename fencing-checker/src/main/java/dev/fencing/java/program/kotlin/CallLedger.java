@@ -1,4 +1,4 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,7 +10,8 @@ import java.util.TreeMap;
 final class CallLedger {
 
     /**
-     * Why a call need not appear. {@link Code} has already removed null checks and the code that resumes a coroutine.
+     * Why a call need not appear. {@link MethodInstructions} has already removed null checks and the code that resumes
+     * a coroutine.
      */
     enum Dropped {
         /** The callee's code is written in its place, and is reconciled there. */
@@ -29,7 +30,7 @@ final class CallLedger {
     private final Map<String, Integer> totals = new TreeMap<>();
     private int next;
 
-    /** Returns the number of a call, for {@link Marks#call}. */
+    /** Returns the number of a call, for {@link TextMarks#call}. */
     int expect(String callee) {
         expected.put(next, callee);
         return next++;
@@ -41,7 +42,7 @@ final class CallLedger {
 
     /** Throws if the text of a member lacks one of the calls since {@link #clear}. */
     void reconcile(String text) {
-        Marks.CALL.matcher(text).results().forEach(mark -> settle(Integer.parseInt(mark.group(1)), "WRITTEN"));
+        TextMarks.CALL.matcher(text).results().forEach(mark -> settle(Integer.parseInt(mark.group(1)), "WRITTEN"));
         if (!expected.isEmpty()) {
             throw new IllegalArgumentException(
                     "an invocation of " + expected.values().iterator().next() + " that has no place in the result");

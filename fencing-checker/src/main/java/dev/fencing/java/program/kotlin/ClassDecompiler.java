@@ -1,8 +1,8 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Declared;
-import dev.fencing.code.classpath.ClassFile.Ref;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Declared;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,18 +32,18 @@ final class ClassDecompiler {
     private static final int MODIFIERS =
             Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL;
 
-    private final Unit unit;
+    private final DecompilationUnit unit;
     private final KotlinClasses classes;
     private final ClassFile file;
     private final String name;
     private final int position;
-    private final Construction ofClass = new Construction(true);
+    private final InitializerFacts ofClass = new InitializerFacts(true);
     private final Map<String, Integer> overloads = new HashMap<>();
-    private Construction ofObject = new Construction(false);
+    private InitializerFacts ofObject = new InitializerFacts(false);
     private Function<Ref, Optional<StackValue>> captured = field -> Optional.empty();
 
     /** @param from where to begin the search for the declaration */
-    ClassDecompiler(Unit unit, ClassFile file, int from) {
+    ClassDecompiler(DecompilationUnit unit, ClassFile file, int from) {
         this.unit = unit;
         this.classes = unit.classes();
         this.file = file;
@@ -67,17 +67,17 @@ final class ClassDecompiler {
     }
 
     /** Returns new variables for the parameters of a method, from one on. */
-    static List<StackValue> parameters(Unit unit, Code code, Declared method, int first) {
+    static List<StackValue> parameters(DecompilationUnit unit, MethodInstructions code, Declared method, int first) {
         List<StackValue> parameters = new ArrayList<>();
         int slot = method.is(Opcodes.ACC_STATIC) ? 0 : 1;
         for (int i = 0; i < method.ref().parameters().size(); i++) {
             StackValue type = StackValue.stable("", method.ref().parameters().get(i));
             if (i >= first) {
                 String name = code.local(slot, 0)
-                        .map(Code.Local::name)
+                        .map(MethodInstructions.Local::name)
                         .orElse("p" + i)
                         .replaceAll("^\\$this\\$.*", "receiver");
-                parameters.add(StackValue.stable(Marks.variable(unit.newName(name)), type.type()));
+                parameters.add(StackValue.stable(TextMarks.variable(unit.newName(name)), type.type()));
             }
             slot += type.isWide() ? 2 : 1;
         }
@@ -93,15 +93,17 @@ final class ClassDecompiler {
     String named(List<ClassFile> all, Predicate<String> isCalledFromJava) {
         Declared self = file.self();
         boolean isInterface = self.is(Opcodes.ACC_INTERFACE);
-        Signature signature = new Signature(classes, self.signature().orElse(" "));
+        GenericSignatureReader signature =
+                new GenericSignatureReader(classes, self.signature().orElse(" "));
         String variables = signature.variables();
         List<String> parents = self.signature().isPresent()
                 ? signature.types()
                 : file.supertypes().stream().map(classes::type).toList();
         boolean isEnum = isEnum();
         boolean isNested = classes.outer(file.name()).isPresent();
-        StringBuilder text = new StringBuilder(
-                Marks.position(position) + new Annotations(unit, position).of(self) + Marks.position(position));
+        StringBuilder text = new StringBuilder(TextMarks.position(position)
+                + new AnnotationDecompiler(unit, position).of(self)
+                + TextMarks.position(position));
         text.append(self.is(Modifier.PUBLIC) ? "public " : "").append(isNested ? "static " : "");
         if (self.is(Opcodes.ACC_ANNOTATION)) {
             text.append("@interface " + name);
@@ -133,20 +135,24 @@ final class ClassDecompiler {
         text.append(members);
         all.stream()
                 .filter(each -> classes.outer(each.name()).equals(Optional.of(file.name()))
-                        && KotlinFile.isDeclared(classes, each))
+                        && DecompiledFile.isDeclared(classes, each))
                 .forEach(each -> text.append(new ClassDecompiler(unit, each, position).named(all, isCalledFromJava)));
         return text.append("}\n").toString();
     }
 
     /** Returns the expression that creates an instance of an anonymous class. */
-    String anonymous(Code constructor, Map<Integer, StackValue> slots, Function<Ref, Optional<StackValue>> fields) {
+    String anonymous(
+            MethodInstructions constructor,
+            Map<Integer, StackValue> slots,
+            Function<Ref, Optional<StackValue>> fields) {
         captured = fields;
-        ofObject = new Construction(true);
-        String initializer =
-                new Body(unit, file, constructor, new Body.Context(slots, fields, "void", position, ofObject)).source();
+        ofObject = new InitializerFacts(true);
+        String initializer = new BodyDecompiler(
+                        unit, file, constructor, new BodyDecompiler.Context(slots, fields, "void", position, ofObject))
+                .source();
         List<String> parents = file.self()
                 .signature()
-                .map(each -> new Signature(classes, each).supertypes())
+                .map(each -> new GenericSignatureReader(classes, each).supertypes())
                 .orElse(List.of(classes.type(file.name())));
         return "new "
                 + parents.stream()
@@ -169,9 +175,10 @@ final class ClassDecompiler {
         for (Declared method : methods) {
             unit.beginMember();
             boolean isOnly = constructors.equals(List.of(method));
-            ofObject = isOnly ? new Construction(true) : ofObject;
+            ofObject = isOnly ? new InitializerFacts(true) : ofObject;
             text.append(method(
-                    method, method.name().equals("<clinit>") ? ofClass : isOnly ? ofObject : new Construction(false)));
+                    method,
+                    method.name().equals("<clinit>") ? ofClass : isOnly ? ofObject : new InitializerFacts(false)));
         }
         return file.fields().stream()
                         .filter(each -> !isPlainConstant(each)
@@ -201,7 +208,8 @@ final class ClassDecompiler {
     }
 
     private boolean setsFields(Declared constructor) {
-        return new Code(constructor).instructions().values().stream().anyMatch(each -> each.code() == Opcodes.PUTFIELD);
+        return new MethodInstructions(constructor)
+                .instructions().values().stream().anyMatch(each -> each.code() == Opcodes.PUTFIELD);
     }
 
     private boolean isWritten(Declared method, Predicate<String> isCalledFromJava) {
@@ -230,33 +238,33 @@ final class ClassDecompiler {
 
     private boolean isInline(Declared method) {
         return method.hasCode()
-                && new Code(method)
+                && new MethodInstructions(method)
                         .locals().stream().anyMatch(each -> each.name().equals("$i$f$" + method.name()));
     }
 
     private String field(Declared field) {
         int at = unit.source().property(field.name(), position);
         String type = field.signature()
-                .map(each -> new Signature(classes, each).types().get(0))
+                .map(each -> new GenericSignatureReader(classes, each).types().get(0))
                 .orElse(classes.type(field.ref().result()));
         Optional<String> value = field.constant()
                 .map(constant -> constant instanceof Number number
                         ? StackValue.number(number).to(type)
-                        : Marks.literal((String) constant))
+                        : TextMarks.literal((String) constant))
                 .or(() -> (field.is(Opcodes.ACC_STATIC) ? ofClass : ofObject).initializer(field.name()));
         Optional<String> lazy = value.map(LAZY_STRING::matcher)
                 .filter(Matcher::matches)
                 .map(found -> found.group(1))
-                .filter(text -> !Marks.CALL.matcher(text).find());
+                .filter(text -> !TextMarks.CALL.matcher(text).find());
         int hidden = new Getters(classes).exposes(file, field.ref()) ? Modifier.PRIVATE : 0;
-        return Marks.position(at) + new Annotations(unit, at).of(field) + Marks.position(at)
+        return TextMarks.position(at) + new AnnotationDecompiler(unit, at).of(field) + TextMarks.position(at)
                 + Modifier.toString(field.flags() & ~hidden & (MODIFIERS | Modifier.TRANSIENT)) + " "
                 + (lazy.isPresent() ? "String" : type) + " "
                 + (field.name().equals("Companion") ? "INSTANCE$" : classes.member(field.name()))
                 + lazy.or(() -> value).map(each -> " = " + each).orElse("") + ";\n";
     }
 
-    private String method(Declared method, Construction construction) {
+    private String method(Declared method, InitializerFacts construction) {
         Ref ref = method.ref();
         List<String> types = Stream.concat(
                         method.is(Opcodes.ACC_STATIC) ? Stream.empty() : Stream.of(file.name()),
@@ -266,9 +274,10 @@ final class ClassDecompiler {
         ClassFile holder = method.hasCode()
                 ? file
                 : classes.find(file.name() + "$DefaultImpls").orElse(file);
-        Optional<Code> code = holder.method(holder.equals(file) ? ref.name() + "$suspendImpl" : ref.name(), types)
+        Optional<MethodInstructions> code = holder.method(
+                        holder.equals(file) ? ref.name() + "$suspendImpl" : ref.name(), types)
                 .or(() -> Optional.of(method).filter(Declared::hasCode))
-                .map(Code::new);
+                .map(MethodInstructions::new);
         int at = position(method, code);
         List<StackValue> parameters =
                 code.map(each -> parameters(unit, each, method, 0)).orElseGet(() -> abstractParameters(method, at));
@@ -278,22 +287,23 @@ final class ClassDecompiler {
         Optional<String> statements = code.map(each -> unit.body(
                 each.method(),
                 construction,
-                () -> new Body(
+                () -> new BodyDecompiler(
                                 unit,
                                 holder,
                                 each,
-                                new Body.Context(Body.slots(values, types), captured, ref.result(), at, construction))
+                                new BodyDecompiler.Context(
+                                        BodyDecompiler.slots(values, types), captured, ref.result(), at, construction))
                         .source()));
         if (ref.name().equals("<clinit>")) {
             return statements
                     .filter(each -> !each.isBlank())
-                    .map(each -> Marks.position(position) + "static {\n" + each + "}\n")
+                    .map(each -> TextMarks.position(position) + "static {\n" + each + "}\n")
                     .orElse("");
         }
         String first = construction.superCall().isEmpty() || isEnum() ? "" : construction.superCall() + ";\n";
         return head(method, parameters, at, code.isPresent())
                 + statements
-                        .map(each -> " {\n" + first + each + Marks.position(at) + "}\n")
+                        .map(each -> " {\n" + first + each + TextMarks.position(at) + "}\n")
                         .orElse(";\n");
     }
 
@@ -307,7 +317,8 @@ final class ClassDecompiler {
     }
 
     private String head(Declared method, List<StackValue> parameters, int at, boolean hasBody) {
-        Signature signature = new Signature(classes, method.signature().orElse(" "));
+        GenericSignatureReader signature =
+                new GenericSignatureReader(classes, method.signature().orElse(" "));
         String variables = signature.variables();
         List<String> generic = method.signature().isPresent() ? signature.types() : List.of();
         List<String> types = generic.size() == parameters.size() + 1
@@ -317,7 +328,7 @@ final class ClassDecompiler {
                                 Stream.of(method.ref().result()))
                         .map(classes::type)
                         .toList();
-        Annotations annotations = new Annotations(unit, at);
+        AnnotationDecompiler annotations = new AnnotationDecompiler(unit, at);
         List<String> declared = new ArrayList<>();
         for (int i = 0; i < parameters.size(); i++) {
             boolean varies = method.is(Opcodes.ACC_VARARGS) && i == parameters.size() - 1;
@@ -328,9 +339,9 @@ final class ClassDecompiler {
         boolean isInterface = file.self().is(Opcodes.ACC_INTERFACE);
         boolean isConstructor = method.name().equals("<init>");
         int flags = method.flags() & (MODIFIERS | (isInterface ? 0 : Modifier.ABSTRACT | Modifier.NATIVE));
-        return Marks.position(at)
+        return TextMarks.position(at)
                 + (forwardsToCompanion(method) || method.is(Opcodes.ACC_BRIDGE) ? "" : annotations.of(method))
-                + Marks.position(at)
+                + TextMarks.position(at)
                 + (unit.source().overrides(at) ? "@Override " : "") + Modifier.toString(flags)
                 + (isInterface && hasBody && !method.is(Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE) ? " default " : " ")
                 + variables
@@ -357,13 +368,13 @@ final class ClassDecompiler {
                 .toList();
     }
 
-    private int position(Declared method, Optional<Code> code) {
+    private int position(Declared method, Optional<MethodInstructions> code) {
         if (!unit.contains(file)) {
             return position;
         }
         List<Integer> found = unit.source().functions(classes.member(method.name()), position);
-        Optional<Integer> line =
-                code.flatMap(Code::firstLine).flatMap(each -> unit.source().line(file, each));
+        Optional<Integer> line = code.flatMap(MethodInstructions::firstLine)
+                .flatMap(each -> unit.source().line(file, each));
         if (line.isEmpty()) {
             return found.stream()
                     .skip(overloads.merge(method.name(), 1, Integer::sum) - 1L)

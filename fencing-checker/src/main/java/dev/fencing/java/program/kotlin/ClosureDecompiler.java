@@ -1,11 +1,11 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.BytecodeInstruction;
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Declared;
-import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.kotlin.CallLedger.Dropped;
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.classpath.BytecodeInstruction;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Declared;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
+import dev.fencing.java.program.kotlin.CallLedger.Dropped;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 
 /** Puts lambdas, references and object expressions back where they are written, and decompiles string templates. */
-record ClosureDecompiler(Body body) {
+record ClosureDecompiler(BodyDecompiler body) {
 
     private static final Pattern FUNCTION = Pattern.compile("kotlin\\..*(?:Lambda|Reference\\w*)");
 
@@ -53,12 +53,15 @@ record ClosureDecompiler(Body body) {
             return reference(target, shape, values, site.result());
         }
         body.dropCall(Dropped.CLOSURE);
-        Code code = new Code(method.orElseThrow());
+        MethodInstructions code = new MethodInstructions(method.orElseThrow());
         List<StackValue> parameters = ClassDecompiler.parameters(body.unit(), code, method.get(), values.size());
         values.addAll(parameters);
-        Body.Context context = new Body.Context(
-                Body.slots(values, target.parameters()), body.context().captured(), target.result(), body.position());
-        return lambda(parameters, new Body(body.unit(), body.file(), code, context).source(), site.result());
+        BodyDecompiler.Context context = new BodyDecompiler.Context(
+                BodyDecompiler.slots(values, target.parameters()),
+                body.context().captured(),
+                target.result(),
+                body.position());
+        return lambda(parameters, new BodyDecompiler(body.unit(), body.file(), code, context).source(), site.result());
     }
 
     /** Returns an instance of an anonymous class. */
@@ -76,9 +79,10 @@ record ClosureDecompiler(Body body) {
                             ? StackValue.stable(body.unit().classes().type(value.type()) + ".this", value.type())
                             : captured(value));
         }
-        Map<Integer, StackValue> slots = Body.slots(
+        Map<Integer, StackValue> slots = BodyDecompiler.slots(
                 arguments, Stream.concat(Stream.of(name), types.stream()).toList());
-        Code constructor = new Code(type.method("<init>", types).orElseThrow());
+        MethodInstructions constructor =
+                new MethodInstructions(type.method("<init>", types).orElseThrow());
         Map<String, StackValue> fields = new HashMap<>();
         constructor.instructions().forEach((at, opcode) -> {
             BytecodeInstruction load = constructor.at(constructor.previous(at));
@@ -114,7 +118,7 @@ record ClosureDecompiler(Body body) {
                 .flatMap(name -> type.methods().stream().filter(each -> isFunction(each, name)))
                 .findFirst()
                 .orElseThrow();
-        Code code = new Code(method);
+        MethodInstructions code = new MethodInstructions(method);
         boolean suspends = method.name().equals("invokeSuspend");
         List<StackValue> parameters = suspends
                 ? suspendingParameters(type, fields)
@@ -124,11 +128,11 @@ record ClosureDecompiler(Body body) {
                 .toList();
         List<String> types = Stream.concat(Stream.of(type.name()), method.ref().parameters().stream())
                 .toList();
-        Body.Context context = new Body.Context(
-                Body.slots(values, types), captured, method.ref().result(), body.position());
+        BodyDecompiler.Context context = new BodyDecompiler.Context(
+                BodyDecompiler.slots(values, types), captured, method.ref().result(), body.position());
         return lambda(
                 parameters,
-                new Body(body.unit(), type, code, context).source(),
+                new BodyDecompiler(body.unit(), type, code, context).source(),
                 type.supertypes().get(type.supertypes().size() - 1));
     }
 
@@ -144,14 +148,15 @@ record ClosureDecompiler(Body body) {
                 .findFirst()
                 .orElseThrow();
         List<StackValue> parameters =
-                new ArrayList<>(ClassDecompiler.parameters(body.unit(), new Code(invoke), invoke, 0));
+                new ArrayList<>(ClassDecompiler.parameters(body.unit(), new MethodInstructions(invoke), invoke, 0));
         parameters.replaceAll(each -> each.type().equals(KotlinLibrary.SCOPE) ? each.as(StackValue.Kind.SCOPE) : each);
         Declared setter = type.methods().stream()
                 .filter(each -> each.name().equals("create"))
                 .findFirst()
                 .orElse(invoke);
-        Code code = new Code(setter);
-        Map<Integer, StackValue> slots = Body.slots(parameters, setter.ref().parameters());
+        MethodInstructions code = new MethodInstructions(setter);
+        Map<Integer, StackValue> slots =
+                BodyDecompiler.slots(parameters, setter.ref().parameters());
         int slot = 0;
         for (int at : code.instructions().keySet()) {
             if (code.at(at).code() == Opcodes.ILOAD) {
@@ -166,12 +171,13 @@ record ClosureDecompiler(Body body) {
     private StackValue reference(Ref target, Ref shape, List<StackValue> captured, String type) {
         String owner = captured.isEmpty()
                 ? body.unit().classes().type(target.owner())
-                : new Calls(body).withOwner(captured.get(0), target).source();
+                : new CallDecompiler(body).withOwner(captured.get(0), target).source();
         boolean isBound = captured.size() + shape.parameters().size()
                 > target.parameters().size();
         if (captured.size() > (isBound ? 1 : 0)) {
             List<StackValue> parameters = shape.parameters().stream()
-                    .map(each -> StackValue.stable(Marks.variable(body.unit().newName("it")), each))
+                    .map(each ->
+                            StackValue.stable(TextMarks.variable(body.unit().newName("it")), each))
                     .toList();
             List<String> all = Stream.concat(captured.stream(), parameters.stream())
                     .map(StackValue::source)
@@ -189,7 +195,7 @@ record ClosureDecompiler(Body body) {
 
     /** Whether a method only adapts a Kotlin function to a Java interface. */
     private boolean onlyInvokes(Declared method) {
-        Code code = new Code(method);
+        MethodInstructions code = new MethodInstructions(method);
         return code.local(0, 0).filter(first -> first.name().startsWith("$tmp")).isPresent();
     }
 
@@ -232,7 +238,7 @@ record ClosureDecompiler(Body body) {
                 parts.add(values.get(value).to(site.parameters().get(value++)));
             } else if (!part.isEmpty()) {
                 parts.add(body.mark()
-                        + Marks.literal(part.equals("\u0002") ? String.valueOf(call.bsmArgs[constant++]) : part));
+                        + TextMarks.literal(part.equals("\u0002") ? String.valueOf(call.bsmArgs[constant++]) : part));
             }
         }
         return StackValue.computed("(" + String.join(" + ", parts) + ")", StackValue.STRING);

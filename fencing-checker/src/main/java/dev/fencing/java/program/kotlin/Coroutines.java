@@ -1,7 +1,7 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ final class Coroutines {
     }
 
     /** Writes the start of a coroutine that stays in the job. One that leaves it remains an ordinary call. */
-    static Optional<StackValue> start(Body body, Ref method, List<StackValue> values) {
+    static Optional<StackValue> start(BodyDecompiler body, Ref method, List<StackValue> values) {
         if (!KotlinLibrary.startsCoroutine(method.owner(), method.name())) {
             return Optional.empty();
         }

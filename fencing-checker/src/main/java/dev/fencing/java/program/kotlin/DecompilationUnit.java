@@ -1,7 +1,7 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Declared;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Declared;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The state that all classes of one Kotlin file share while they are decompiled. */
-final class Unit {
+final class DecompilationUnit {
 
     /** Bounds the work on a file, because default arguments and lambdas are copied to each of their uses. */
     private static final int MAX_INSTRUCTIONS = 2_000_000;
@@ -30,7 +30,7 @@ final class Unit {
     private int instructions;
     private int depth;
 
-    Unit(KotlinClasses classes, KotlinSource source, String fileName, Predicate<String> isJava) {
+    DecompilationUnit(KotlinClasses classes, KotlinSource source, String fileName, Predicate<String> isJava) {
         this.isJava = isJava;
         this.classes = classes;
         this.source = source;
@@ -79,7 +79,7 @@ final class Unit {
     }
 
     /** Returns the statements of a method, or only its calls if they are not understood or do not reconcile. */
-    String body(Declared method, Construction construction, Supplier<String> decompile) {
+    String body(Declared method, InitializerFacts construction, Supplier<String> decompile) {
         if (depth > 0) {
             // The method of an object expression is a part of the member around it.
             return decompile.get();
@@ -90,7 +90,7 @@ final class Unit {
             String all = construction.moved() + statements;
             ledger.reconcile(all);
             if (!isJava.test("class A { A() {\n"
-                    + Marks.POSITION.matcher(Marks.finished(all)).replaceAll("") + "} }")) {
+                    + TextMarks.POSITION.matcher(TextMarks.finished(all)).replaceAll("") + "} }")) {
                 throw new IllegalArgumentException("code that has no equivalent in Java");
             }
             return statements;

@@ -1,6 +1,6 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param unread the methods of which only the calls are listed, each with the reason
  * @param calls how many calls were written, and how many each rule has dropped
  */
-public record KotlinFile(
+public record DecompiledFile(
         String java, NavigableMap<Integer, Integer> positions, List<String> unread, Map<String, Integer> calls) {
 
     /**
@@ -28,14 +28,14 @@ public record KotlinFile(
      * @param isCalledFromJava whether Java code may call a function of this name
      * @param isJava whether a text parses; it is asked about each method
      */
-    public static KotlinFile of(
+    public static DecompiledFile of(
             String name,
             String text,
             List<ClassFile> own,
             KotlinClasses classes,
             Predicate<String> isCalledFromJava,
             Predicate<String> isJava) {
-        Unit unit = new Unit(classes, new KotlinSource(text), name, isJava);
+        DecompilationUnit unit = new DecompilationUnit(classes, new KotlinSource(text), name, isJava);
         String types = own.stream()
                 .filter(each -> isDeclared(classes, each)
                         && classes.outer(each.name())
@@ -49,7 +49,7 @@ public record KotlinFile(
                 .map(each -> "package " + classes.type(each.substring(0, each.lastIndexOf('.'))) + ";\n")
                 .findFirst()
                 .orElse("");
-        return withoutMarks(Marks.finished(packageName + unit.imports() + types), unit);
+        return withoutMarks(TextMarks.finished(packageName + unit.imports() + types), unit);
     }
 
     /** Returns the offset in the Kotlin file for one in the Java source. */
@@ -66,14 +66,14 @@ public record KotlinFile(
                 && !type.name().endsWith("$WhenMappings");
     }
 
-    private static KotlinFile withoutMarks(String marked, Unit unit) {
+    private static DecompiledFile withoutMarks(String marked, DecompilationUnit unit) {
         StringBuilder java = new StringBuilder();
         NavigableMap<Integer, Integer> positions = new TreeMap<>();
         int done = 0;
-        for (Matcher mark = Marks.POSITION.matcher(marked); mark.find(); done = mark.end()) {
+        for (Matcher mark = TextMarks.POSITION.matcher(marked); mark.find(); done = mark.end()) {
             positions.put(java.append(marked, done, mark.start()).length(), Integer.parseInt(mark.group(1)));
         }
-        return new KotlinFile(
+        return new DecompiledFile(
                 java.append(marked, done, marked.length()).toString(),
                 Collections.unmodifiableNavigableMap(positions),
                 unit.unread(),

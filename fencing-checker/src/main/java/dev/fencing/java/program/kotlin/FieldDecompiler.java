@@ -1,8 +1,8 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.BytecodeInstruction;
-import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.classpath.BytecodeInstruction;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /** Decompiles the instructions for constants, fields, arrays and casts. */
-record Fields(Body body) {
+record FieldDecompiler(BodyDecompiler body) {
 
     /** The fields in which a state machine keeps its state. */
     private static final Pattern SPILLED = Pattern.compile("label|[A-Z]\\$\\d+");
@@ -21,7 +21,7 @@ record Fields(Body body) {
     private static final List<String> ARRAYS =
             List.of("boolean", "char", "float", "double", "byte", "short", "int", "long");
 
-    static StackValue constant(Body body, Object constant) {
+    static StackValue constant(BodyDecompiler body, Object constant) {
         KotlinClasses classes = body.unit().classes();
         if (constant instanceof Type type) {
             return StackValue.stable(classes.type(type.getClassName()) + ".class", "java.lang.Class");
@@ -34,7 +34,7 @@ record Fields(Body body) {
                                 .min(Comparator.comparing(
                                         field -> !body.file().name().startsWith(field.owner())))
                                 .map(field -> classes.type(field.owner()) + "." + classes.member(field.name()))
-                                .orElseGet(() -> Marks.literal(text)),
+                                .orElseGet(() -> TextMarks.literal(text)),
                 StackValue.STRING);
     }
 

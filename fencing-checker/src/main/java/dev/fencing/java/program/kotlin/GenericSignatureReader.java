@@ -1,17 +1,17 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.objectweb.asm.Type;
 
 /** Reads a generic signature from left to right, and returns its parts as Java source. */
-final class Signature {
+final class GenericSignatureReader {
 
     private final KotlinClasses classes;
     private final String text;
     private int at;
 
-    Signature(KotlinClasses classes, String text) {
+    GenericSignatureReader(KotlinClasses classes, String text) {
         this.classes = classes;
         this.text = text;
     }

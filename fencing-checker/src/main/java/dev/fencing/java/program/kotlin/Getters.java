@@ -1,8 +1,8 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Declared;
-import dev.fencing.code.classpath.ClassFile.Ref;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Declared;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
@@ -39,11 +39,11 @@ record Getters(KotlinClasses classes) {
                         .anyMatch(each -> constant(each).isPresent()));
     }
 
-    private static Optional<Code> plain(Declared method, int instructions) {
+    private static Optional<MethodInstructions> plain(Declared method, int instructions) {
         return Optional.of(method)
                 .filter(each ->
                         each.name().startsWith("get") && each.ref().parameters().isEmpty() && each.hasCode())
-                .map(Code::new)
+                .map(MethodInstructions::new)
                 .filter(code -> code.instructions().size() == instructions);
     }
 
@@ -53,7 +53,7 @@ record Getters(KotlinClasses classes) {
             return Optional.empty();
         }
         return classes.find(call.owner())
-                .flatMap(outer ->
-                        outer.method(call.name(), call.parameters()).flatMap(each -> new Code(each).member(0)));
+                .flatMap(outer -> outer.method(call.name(), call.parameters())
+                        .flatMap(each -> new MethodInstructions(each).member(0)));
     }
 }

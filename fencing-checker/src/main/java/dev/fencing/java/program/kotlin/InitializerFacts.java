@@ -1,7 +1,7 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Ref;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What the code that initializes a class or object says about its declaration. */
-final class Construction {
+final class InitializerFacts {
 
     private final boolean movesInitializers;
     private final Map<String, String> initializers = new HashMap<>();
@@ -18,7 +18,7 @@ final class Construction {
     private String superCall = "";
 
     /** @param movesInitializers whether the code is the only one that initializes the fields of its class */
-    Construction(boolean movesInitializers) {
+    InitializerFacts(boolean movesInitializers) {
         this.movesInitializers = movesInitializers;
     }
 
@@ -26,7 +26,7 @@ final class Construction {
     boolean initialize(ClassFile owner, Ref field, String value) {
         return movesInitializers
                 && assigned.add(field)
-                && !Marks.VARIABLE.matcher(value).find()
+                && !TextMarks.VARIABLE.matcher(value).find()
                 && owner.fields().stream().anyMatch(each -> each.ref().equals(field))
                 && initializers.putIfAbsent(field.name(), value) == null;
     }

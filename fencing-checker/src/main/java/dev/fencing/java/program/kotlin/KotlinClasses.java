@@ -1,10 +1,10 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.BytecodeInstruction;
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Declared;
-import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.classpath.BytecodeInstruction;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Declared;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

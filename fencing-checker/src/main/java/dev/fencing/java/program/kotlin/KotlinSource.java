@@ -1,6 +1,6 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.BytecodeInstruction;
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Declared;
-import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.classpath.BytecodeInstruction;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Declared;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -31,7 +31,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  * The instructions of a method that run if no call suspends. That undoes the state machine of a {@code suspend}
  * function, because resuming only continues where a call would have returned.
  */
-final class Code {
+final class MethodInstructions {
 
     /** The name of a parameter whose type is a value class. */
     private static final Pattern VALUE_PARAMETER = Pattern.compile("^\\$v\\$c\\$.*\\$-(.+)\\$\\d++$");
@@ -52,7 +52,7 @@ final class Code {
     private final Map<Integer, Integer> droppedOperands = new HashMap<>();
     private final Set<Integer> nullChecks = new HashSet<>();
 
-    Code(Declared method) {
+    MethodInstructions(Declared method) {
         this.method = method;
         MethodNode node = method.method().orElseThrow();
         BytecodeInstruction.of(node).forEach((at, each) -> all.put(at, normalized(each)));

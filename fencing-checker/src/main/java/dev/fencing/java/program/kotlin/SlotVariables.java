@@ -1,4 +1,4 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,9 +15,9 @@ import org.objectweb.asm.Opcodes;
  * Splits the slots of a method into variables. The stores that can reach one load belong to the same variable, which is
  * named by the offset of one of them. The value that a slot has on entry counts as a store at {@code -1 - slot}.
  */
-final class Webs {
+final class SlotVariables {
 
-    private final Code code;
+    private final MethodInstructions code;
     private final Map<Integer, Integer> parents = new HashMap<>();
     private final Set<Integer> reassigned = new HashSet<>();
     private final Map<Integer, List<Integer>> predecessors = new HashMap<>();
@@ -25,7 +25,7 @@ final class Webs {
     /** For a slot and an offset, a store of the variable that the slot holds there. */
     private final Map<List<Integer>, Integer> held = new HashMap<>();
 
-    Webs(Code code) {
+    SlotVariables(MethodInstructions code) {
         this.code = code;
         for (int at : code.instructions().keySet()) {
             code.successors(at)

@@ -1,13 +1,13 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.BytecodeInstruction;
+import dev.fencing.java.program.classpath.BytecodeInstruction;
 import java.util.List;
 import java.util.Optional;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.LdcInsnNode;
 
 /** The instructions that only work on the operand stack: constants, arithmetic, comparisons and copies. */
-final class Operations {
+final class StackOperations {
 
     private static final List<String> TYPES = List.of("int", "long", "double", "double");
     private static final List<String> RELATIONS = List.of("==", "!=", "<", ">=", ">", "<=");
@@ -15,7 +15,7 @@ final class Operations {
             "long", "double", "double", "int", "double", "double", "int", "long", "double", "int", "long", "double",
             "int", "char", "int");
 
-    private Operations() {}
+    private StackOperations() {}
 
     /** Returns the number or null that an instruction pushes. */
     static Optional<StackValue> constant(BytecodeInstruction opcode) {
@@ -36,7 +36,7 @@ final class Operations {
     }
 
     /** Runs an instruction with an opcode from {@code iadd} to {@code dcmpg}, other than {@code iinc}. */
-    static StackValue arithmetic(int code, Body body) {
+    static StackValue arithmetic(int code, BodyDecompiler body) {
         StackValue right = body.pop();
         if (code >= Opcodes.I2L && code <= Opcodes.I2S) {
             return StackValue.computed(right.to("int"), CONVERSIONS.get(code - Opcodes.I2L))
@@ -62,7 +62,7 @@ final class Operations {
     }
 
     /** Returns the jump of a conditional instruction. */
-    static BlockBuilder.Jump test(BytecodeInstruction opcode, Body body, String position) {
+    static BlockBuilder.Jump test(BytecodeInstruction opcode, BodyDecompiler body, String position) {
         int code = opcode.code();
         int target = opcode.targets().get(0);
         int relation = code >= Opcodes.IFNULL ? code - Opcodes.IFNULL : (code - Opcodes.IFEQ) % 6;

@@ -1,7 +1,7 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.library.KotlinHint;
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinHint;
+import dev.fencing.java.libraries.KotlinLibrary;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,7 +74,7 @@ record StackValue(String text, String type, Kind kind, List<StackValue> parts) {
     }
 
     boolean isVariable() {
-        return Marks.VARIABLE.matcher(KotlinHint.strip(text)).matches();
+        return TextMarks.VARIABLE.matcher(KotlinHint.strip(text)).matches();
     }
 
     StackValue castTo(String other, KotlinClasses classes) {
@@ -101,7 +101,7 @@ record StackValue(String text, String type, Kind kind, List<StackValue> parts) {
                 || kind == Kind.SCOPE
                 || kind == Kind.UNINITIALIZED
                 || kind == Kind.ARRAY
-                || (Marks.VARIABLE.matcher(text).matches() && kind != Kind.COMPUTED);
+                || (TextMarks.VARIABLE.matcher(text).matches() && kind != Kind.COMPUTED);
     }
 
     boolean isTruthValue() {
@@ -117,7 +117,7 @@ record StackValue(String text, String type, Kind kind, List<StackValue> parts) {
         } else if (wanted.equals("int") && type.equals("boolean")) {
             return "(" + text + " ? 1 : 0)";
         } else if (wanted.equals("char") && text.matches("\\d{1,5}")) {
-            return Marks.literal(Character.toString(Integer.parseInt(text)));
+            return TextMarks.literal(Character.toString(Integer.parseInt(text)));
         }
         return text;
     }

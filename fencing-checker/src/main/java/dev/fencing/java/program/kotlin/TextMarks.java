@@ -1,4 +1,4 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
 import java.util.regex.Pattern;
 
@@ -6,14 +6,14 @@ import java.util.regex.Pattern;
  * Marks in unfinished Java text, for variables, for calls and for positions in the Kotlin file. They use private
  * characters.
  */
-final class Marks {
+final class TextMarks {
 
     static final Pattern VARIABLE = Pattern.compile("\uE000([^\uE001]*+)\uE001");
     static final Pattern POSITION = Pattern.compile("\uE002(\\d++)\uE003");
 
     static final Pattern CALL = Pattern.compile("\uE004(\\d++)\uE005");
 
-    private Marks() {}
+    private TextMarks() {}
 
     static String variable(String name) {
         return "\uE000" + name + "\uE001";

@@ -1,10 +1,10 @@
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
-import dev.fencing.code.classpath.BytecodeInstruction;
-import dev.fencing.code.classpath.ClassFile;
-import dev.fencing.code.classpath.ClassFile.Declared;
-import dev.fencing.code.classpath.ClassFile.Ref;
-import dev.fencing.code.library.KotlinLibrary;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.classpath.BytecodeInstruction;
+import dev.fencing.java.program.classpath.ClassFile;
+import dev.fencing.java.program.classpath.ClassFile.Declared;
+import dev.fencing.java.program.classpath.ClassFile.Ref;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ final class UnreadBody {
     }
 
     String source(Declared method, String why) {
-        statements.add(KotlinLibrary.UNREAD + "(" + Marks.literal(why) + ")");
+        statements.add(KotlinLibrary.UNREAD + "(" + TextMarks.literal(why) + ")");
         for (include(method); !pending.isEmpty(); ) {
             BytecodeInstruction.of(pending.pop().method().orElseThrow())
                     .values()
@@ -94,6 +94,6 @@ final class UnreadBody {
     }
 
     private void mention(String text) {
-        statements.add("String text" + statements.size() + " = " + Marks.literal(text));
+        statements.add("String text" + statements.size() + " = " + TextMarks.literal(text));
     }
 }

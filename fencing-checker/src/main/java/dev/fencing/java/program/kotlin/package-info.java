@@ -3,6 +3,6 @@
  * is undone here, so that the analysis need not know the language.
  */
 @NullMarked
-package dev.fencing.code.kotlin;
+package dev.fencing.java.program.kotlin;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.java.libraries.ManagedEntities;
 import java.util.List;
 
 /** Which associations an operation on an entity follows. */

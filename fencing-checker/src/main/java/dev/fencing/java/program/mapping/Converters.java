@@ -1,8 +1,8 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
 
 /** Recognises the converters that MapStruct generates. Such a converter returns only what it is given. */
 public final class Converters {

@@ -1,11 +1,11 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.library.EntityMapping;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.table.TableName;
+import dev.fencing.java.libraries.EntityMapping;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.TableName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -15,21 +15,21 @@ import java.util.regex.Pattern;
 /**
  * Approximates a project's own naming strategy: it may remove or add each of its string literals as a prefix or suffix.
  */
-final class NamingStrategies {
+final class CustomNamingStrategy {
 
     private static final Pattern PART = Pattern.compile("[A-Za-z]\\w{0,19}");
     private static final int MAX_NESTED_PARTS = 12;
 
     private final Set<String> parts = new LinkedHashSet<>();
 
-    private NamingStrategies() {}
+    private CustomNamingStrategy() {}
 
-    static NamingStrategies of(ProgramIndex module) {
-        return module.shared(NamingStrategies.class, "", () -> in(module));
+    static CustomNamingStrategy of(ProgramIndex module) {
+        return module.shared(CustomNamingStrategy.class, "", () -> in(module));
     }
 
-    private static NamingStrategies in(ProgramIndex module) {
-        NamingStrategies found = new NamingStrategies();
+    private static CustomNamingStrategy in(ProgramIndex module) {
+        CustomNamingStrategy found = new CustomNamingStrategy();
         for (SourceFile file : module.files()) {
             boolean names = file.types().stream()
                     .flatMap(type -> module.withSupertypes(type.qualifiedName()).stream())

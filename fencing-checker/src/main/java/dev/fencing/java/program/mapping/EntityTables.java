@@ -1,19 +1,19 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.library.EntityMapping;
-import dev.fencing.code.mapping.ClassMappings.Inheritance;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.table.EntityName;
-import dev.fencing.table.Identifier;
-import dev.fencing.table.MappedClass;
-import dev.fencing.table.NamingStrategy;
-import dev.fencing.table.TableName;
+import dev.fencing.java.libraries.EntityMapping;
+import dev.fencing.java.program.mapping.ClassMappings.Inheritance;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.sql.tables.EntityName;
+import dev.fencing.sql.tables.Identifier;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sql.tables.NamingStrategy;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -88,7 +88,7 @@ public final class EntityTables {
 
     /** The same as {@link #rows}, without the names that only a declaration gives. */
     List<TableName> mappedRows(Known entity) {
-        List<TableName> tables = NamingStrategies.of(module).appliedTo(asMapped(entity));
+        List<TableName> tables = CustomNamingStrategy.of(module).appliedTo(asMapped(entity));
         EntityName name = primary.of(entity);
         if (name.kind() != EntityName.Kind.PREFIXED) {
             return tables;
@@ -158,7 +158,7 @@ public final class EntityTables {
                 tables.addAll(named(each, method.annotations(), EntityMapping::isCollectionTable));
             }
         }
-        return NamingStrategies.of(module).appliedTo(List.copyOf(tables));
+        return CustomNamingStrategy.of(module).appliedTo(List.copyOf(tables));
     }
 
     /**

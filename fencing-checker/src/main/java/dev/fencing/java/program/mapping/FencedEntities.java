@@ -1,20 +1,20 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.MappedClass;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Indirection;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -61,14 +61,14 @@ public final class FencedEntities {
     private List<Entity> ofJpa = List.of();
 
     public FencedEntities(ProgramIndex module, Declarations declarations) {
-        this(module, declarations, IndirectWrites.NONE, Map.of());
+        this(module, declarations, IndirectWriteFinder.NONE, Map.of());
     }
 
     /** {@code callbacks} holds the fenced tables that the lifecycle callbacks of each entity write. */
     public FencedEntities(
             ProgramIndex module,
             Declarations declarations,
-            IndirectWrites indirect,
+            IndirectWriteFinder indirect,
             Map<Event, Set<FencedTable>> callbacks) {
         this.callbacks = callbacks;
         this.indirect = new IndirectEntities(this, indirect);

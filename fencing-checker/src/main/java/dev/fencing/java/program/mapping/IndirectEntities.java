@@ -1,11 +1,11 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.rule.context.Modification;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Indirection;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
+import dev.fencing.sqlrules.context.Modification;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -25,9 +25,9 @@ public final class IndirectEntities {
     private static final Modification UPDATE = Modification.update(List.of(), false);
 
     private final FencedEntities entities;
-    private final IndirectWrites writes;
+    private final IndirectWriteFinder writes;
 
-    public IndirectEntities(FencedEntities entities, IndirectWrites writes) {
+    public IndirectEntities(FencedEntities entities, IndirectWriteFinder writes) {
         this.entities = entities;
         this.writes = writes;
     }

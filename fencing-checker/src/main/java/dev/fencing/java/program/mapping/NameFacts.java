@@ -1,6 +1,6 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex;
 import java.util.List;
 import java.util.function.Predicate;
 

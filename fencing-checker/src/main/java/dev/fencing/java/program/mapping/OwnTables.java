@@ -1,9 +1,9 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.table.EntityName;
-import dev.fencing.table.TableName;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.sql.tables.EntityName;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

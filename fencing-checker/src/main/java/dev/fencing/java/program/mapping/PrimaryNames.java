@@ -1,13 +1,13 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.library.EntityMapping;
-import dev.fencing.code.mapping.ClassMappings.Inheritance;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.table.EntityName;
-import dev.fencing.table.Identifier;
+import dev.fencing.java.libraries.EntityMapping;
+import dev.fencing.java.program.mapping.ClassMappings.Inheritance;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.EntityName;
+import dev.fencing.sql.tables.Identifier;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

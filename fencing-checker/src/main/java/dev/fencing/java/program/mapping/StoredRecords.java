@@ -1,14 +1,14 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.UpdatableRecords;
-import dev.fencing.code.resolve.Generics;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.UpdatableRecords;
+import dev.fencing.java.program.resolve.Generics;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

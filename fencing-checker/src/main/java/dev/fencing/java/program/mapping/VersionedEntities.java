@@ -1,8 +1,8 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
 import java.util.List;
 
 /** Tells the entities whose updates fail if the row has changed since it was read. */

@@ -1,13 +1,13 @@
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.table.MappedClass;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.MappedClass;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,5 @@
 /** Maps entities, records and mapper methods to tables and statements. */
 @NullMarked
-package dev.fencing.code.mapping;
+package dev.fencing.java.program.mapping;
 
 import org.jspecify.annotations.NullMarked;

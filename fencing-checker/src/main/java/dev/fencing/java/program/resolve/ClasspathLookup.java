@@ -1,8 +1,8 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,14 +1,14 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.TypeParameter;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.TypeParameter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

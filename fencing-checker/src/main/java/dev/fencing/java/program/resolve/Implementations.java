@@ -1,10 +1,10 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

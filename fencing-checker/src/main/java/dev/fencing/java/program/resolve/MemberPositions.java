@@ -1,6 +1,6 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;

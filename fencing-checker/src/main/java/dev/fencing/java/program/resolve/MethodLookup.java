@@ -1,15 +1,15 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds methods by type, name and arity, and describes their signatures. */
-public final class Methods {
+public final class MethodLookup {
 
     /** {@link ClasspathLookup} finds methods only by arity. */
     private static final int MAX_COMPILED_PARAMETERS = 8;
@@ -36,7 +36,7 @@ public final class Methods {
     private final Map<String, Map<String, Map<Integer, List<Callee>>>> callees = new HashMap<>();
     private final Map<String, Map<String, List<Method>>> declared = new HashMap<>();
 
-    Methods(ProgramIndex module) {
+    MethodLookup(ProgramIndex module) {
         this.module = module;
     }
 

@@ -1,6 +1,6 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.tree.SourceFile;
+import dev.fencing.java.syntax.tree.SourceFile;
 import java.util.List;
 
 /** How the modules of a build are related, where their sources are analysed as one program. */

@@ -1,13 +1,13 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.DeferredStatements;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.DeferredStatements;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -198,7 +198,11 @@ public final class NameIndex {
                 local.type()
                         .supertypes()
                         .forEach(parent -> add.accept(new Expression.New(
-                                local.span(), parent.name(), List.of(), Optional.of(local.type()), Facts.NONE)));
+                                local.span(),
+                                parent.name(),
+                                List.of(),
+                                Optional.of(local.type()),
+                                CompilerFacts.NONE)));
             }
         });
     }

@@ -1,11 +1,11 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.table.TableName;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
-package dev.fencing.code.commit;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
 
 /** A place in the code that a path has reached. */

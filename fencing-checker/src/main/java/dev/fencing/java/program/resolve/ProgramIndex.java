@@ -1,16 +1,16 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.WrittenType;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.table.MappedClass;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.WrittenType;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.tables.MappedClass;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -117,7 +117,7 @@ public final class ProgramIndex {
     private final Implementations implementations = new Implementations(this);
 
     private final NameIndex mentions;
-    private final Methods methods = new Methods(this);
+    private final MethodLookup methods = new MethodLookup(this);
 
     public ProgramIndex(
             List<SourceFile> files,
@@ -248,7 +248,7 @@ public final class ProgramIndex {
         return mentions;
     }
 
-    public Methods methods() {
+    public MethodLookup methods() {
         return methods;
     }
 

@@ -1,4 +1,4 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.syntax.tree.WrittenType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
-package dev.fencing.code.resolve;
+package dev.fencing.java.program.resolve;
 
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.TypeParameter;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.TypeParameter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,25 +1,25 @@
-package dev.fencing.code.types;
+package dev.fencing.java.program.types;
 
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Generics;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.scope.Sources;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Generics;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.scope.ValueSources;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -44,7 +44,7 @@ public final class BodyTypes {
     private final BodySyntax syntax;
     private final Expression self;
     private final TypeInference inference;
-    private final Callees callees;
+    private final CalleeResolver callees;
 
     /** Creates a resolver that is not cached. */
     public BodyTypes(ProgramIndex module, Member member) {
@@ -52,9 +52,9 @@ public final class BodyTypes {
         this.generics = new Generics(module);
         this.member = member;
         this.syntax = new BodySyntax(List.of(member.method()), this::computesResult);
-        this.self = new Expression.Name(member.method().span(), "this", Facts.NONE);
+        this.self = new Expression.Name(member.method().span(), "this", CompilerFacts.NONE);
         this.inference = new TypeInference(this);
-        this.callees = new Callees(this);
+        this.callees = new CalleeResolver(this);
     }
 
     public static BodyTypes in(ProgramIndex module, Member member) {
@@ -84,7 +84,7 @@ public final class BodyTypes {
         return self;
     }
 
-    public Callees callees() {
+    public CalleeResolver callees() {
         return callees;
     }
 
@@ -128,7 +128,7 @@ public final class BodyTypes {
      * contents of {@code List.of(a, b)}. Their types say more than the one type that they share.
      */
     public Stream<Expression> alternatives(Expression value) {
-        List<Expression> found = Sources.ends(value, this::choices);
+        List<Expression> found = ValueSources.ends(value, this::choices);
         return found.size() > 1 ? found.stream().filter(each -> !Trees.isLiteral(each, "null")) : Stream.of(value);
     }
 

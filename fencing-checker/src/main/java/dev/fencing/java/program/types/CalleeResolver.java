@@ -1,26 +1,26 @@
-package dev.fencing.code.types;
+package dev.fencing.java.program.types;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.NonSqlMethods;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.StoredRecords;
-import dev.fencing.code.resolve.Delegates;
-import dev.fencing.code.resolve.Generics;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.NonSqlMethods;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.mapping.StoredRecords;
+import dev.fencing.java.program.resolve.Delegates;
+import dev.fencing.java.program.resolve.Generics;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Resolves the method that a call names, and what the library tables say about it. */
-public final class Callees {
+public final class CalleeResolver {
 
     private final BodyTypes types;
     private final ProgramIndex module;
@@ -37,7 +37,7 @@ public final class Callees {
 
     private final IdentityHashMap<Expression, List<Operation>> operations = new IdentityHashMap<>();
 
-    Callees(BodyTypes types) {
+    CalleeResolver(BodyTypes types) {
         this.types = types;
         this.module = types.module;
     }
@@ -60,7 +60,7 @@ public final class Callees {
 
     /** Returns the constructor that {@code super(…)} or {@code this(…)} calls. */
     public Optional<Callee> constructor(Expression.Call call) {
-        Expression target = new Expression.Name(call.span(), call.name(), Facts.NONE);
+        Expression target = new Expression.Name(call.span(), call.name(), CompilerFacts.NONE);
         return Trees.isItself(target)
                 ? best(call, types.type(target).name(), BodySyntax.CONSTRUCTOR)
                 : Optional.empty();
@@ -102,8 +102,8 @@ public final class Callees {
         boolean inheritsSink = !all.isEmpty()
                 && module.type(all.get(0).owner()).isPresent()
                 && listed(owner, name).stream().anyMatch(Operation::isSink);
-        return Methods.first(all.size() < 2 && !inheritsSink ? all : candidates(call, owner, name))
-                .or(() -> inheritsSink ? Optional.empty() : Methods.first(all));
+        return MethodLookup.first(all.size() < 2 && !inheritsSink ? all : candidates(call, owner, name))
+                .or(() -> inheritsSink ? Optional.empty() : MethodLookup.first(all));
     }
 
     /** Whether the types leave open that a call names a library's inherited overload, and not the application's own. */
@@ -151,7 +151,7 @@ public final class Callees {
     /** Whether the types of a call's arguments permit it to run a method. */
     public boolean fits(Expression.Call call, Member method) {
         return types.syntax().isReference(call)
-                || (Methods.takes(method.method(), call.arguments().size())
+                || (MethodLookup.takes(method.method(), call.arguments().size())
                         && !new Overloads(types)
                                 .of(call, List.of(module.methods().callee(method)))
                                 .isEmpty());
@@ -268,7 +268,7 @@ public final class Callees {
         Known in = types.member().in();
         if (call.receiver().isPresent()
                 || module.names(in.file()).staticOwners(call.name()).isEmpty()
-                || Trees.isItself(new Expression.Name(call.span(), call.name(), Facts.NONE))) {
+                || Trees.isItself(new Expression.Name(call.span(), call.name(), CompilerFacts.NONE))) {
             return Optional.empty();
         }
         boolean isOwn = module.withEnclosing(in).stream()
@@ -313,7 +313,7 @@ public final class Callees {
         boolean givesValue = !method.isVoid()
                 && !method.result().equals(method.owner())
                 && module.type(method.owner()).isPresent();
-        return givesValue || !method.epochs().isEmpty() || new DatabaseCallers(module).reachesStatement(method);
+        return givesValue || !method.epochs().isEmpty() || new MethodsLeadingToSql(module).reachesStatement(method);
     }
 
     /** Returns what the library tables list for a call, method reference or object creation. */

@@ -1,11 +1,11 @@
-package dev.fencing.code.types;
+package dev.fencing.java.program.types;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import dev.fencing.sql.BoundValue.Constant;
 import java.util.HashSet;
 import java.util.List;

@@ -1,19 +1,19 @@
-package dev.fencing.code.types;
+package dev.fencing.java.program.types;
 
-import dev.fencing.code.library.Frameworks;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.NullDefaults;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.libraries.Frameworks;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.NullDefaults;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,7 +64,7 @@ record FinalFields(ProgramIndex module) {
             return List.of();
         }
         if (type.kind() == TypeDeclaration.Kind.RECORD) {
-            int position = Methods.components(type, made.arguments().size())
+            int position = MethodLookup.components(type, made.arguments().size())
                     .indexOf(known.field().name());
             return position < 0 || mayChange(known, made.arguments().size())
                     ? List.of()
@@ -120,7 +120,8 @@ record FinalFields(ProgramIndex module) {
                         : types.callees().receiverType(call));
         return owner.equals(constructor.className())
                 && (use.at() instanceof Expression.Reference
-                        || Methods.takes(constructor.method(), call.arguments().size()));
+                        || MethodLookup.takes(
+                                constructor.method(), call.arguments().size()));
     }
 
     /** Whether a record's constructor with so many parameters may store another value than its argument. */

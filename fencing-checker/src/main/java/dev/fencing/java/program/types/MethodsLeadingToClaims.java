@@ -1,22 +1,22 @@
-package dev.fencing.code.types;
+package dev.fencing.java.program.types;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.ProgramIndex;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 
 /** Selects the methods that may lead to a claim, by their names. */
-public final class ClaimCallers {
+public final class MethodsLeadingToClaims {
 
     private final ProgramIndex module;
     private final Set<String> names = new HashSet<>();
 
-    private ClaimCallers(ProgramIndex module) {
+    private MethodsLeadingToClaims(ProgramIndex module) {
         this.module = module;
         Set<Member> seen = new HashSet<>(EpochTypes.of(module).claimMethods());
         for (Deque<Member> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
@@ -32,8 +32,8 @@ public final class ClaimCallers {
         }
     }
 
-    public static ClaimCallers of(ProgramIndex module) {
-        return module.shared(ClaimCallers.class, "", () -> new ClaimCallers(module));
+    public static MethodsLeadingToClaims of(ProgramIndex module) {
+        return module.shared(MethodsLeadingToClaims.class, "", () -> new MethodsLeadingToClaims(module));
     }
 
     /** Whether some method of this name may run a claim. */

@@ -1,18 +1,18 @@
-package dev.fencing.code.types;
+package dev.fencing.java.program.types;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.SqlAnnotations;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.SqlAnnotations;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 import java.util.Set;
 
 /** Finds the methods of the sources that lead to a statement, so that no name can make them pass for harmless. */
-public record DatabaseCallers(ProgramIndex module) {
+public record MethodsLeadingToSql(ProgramIndex module) {
 
     private record Answers(Fixpoint<Callee, Boolean> byMethod) {}
 

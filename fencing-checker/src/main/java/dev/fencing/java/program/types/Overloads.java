@@ -1,14 +1,14 @@
-package dev.fencing.code.types;
+package dev.fencing.java.program.types;
 
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.resolve.MethodLookup;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Callee;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -88,7 +88,7 @@ record Overloads(BodyTypes types) {
                 || types.module
                         .methods()
                         .signature(callee)
-                        .filter(each -> Methods.takes(each.method(), callee.parameters() + 1))
+                        .filter(each -> MethodLookup.takes(each.method(), callee.parameters() + 1))
                         .isPresent();
         Fit worst = spreads ? Fit.UNKNOWN : Fit.SUBTYPE;
         int score =

@@ -1,14 +1,14 @@
-package dev.fencing.code.types;
+package dev.fencing.java.program.types;
 
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Delegates;
-import dev.fencing.code.resolve.Generics;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Delegates;
+import dev.fencing.java.program.resolve.Generics;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

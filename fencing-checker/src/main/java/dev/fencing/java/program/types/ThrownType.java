@@ -1,8 +1,7 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.program.types;
 
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.types.Exceptions;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.resolve.ProgramIndex;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +11,7 @@ import java.util.List;
  * @param exact whether it cannot be a subclass
  * @param unchecked whether it is known to be unchecked even if its superclasses are unknown
  */
-public record Thrown(String type, boolean exact, Source source, boolean unchecked) {
+public record ThrownType(String type, boolean exact, Source source, boolean unchecked) {
 
     /** Who has created an exception, which limits its classes. */
     public enum Source {
@@ -23,12 +22,12 @@ public record Thrown(String type, boolean exact, Source source, boolean unchecke
         DATABASE
     }
 
-    public static final Thrown OF_LIBRARY = new Thrown(Exceptions.RUNTIME, false, Source.LIBRARY, true);
-    public static final Thrown OF_DATABASE = new Thrown(Exceptions.RUNTIME, false, Source.DATABASE, true);
-    public static final Thrown ANY_UNCHECKED = new Thrown(Exceptions.RUNTIME, false, Source.ANY, true);
+    public static final ThrownType OF_LIBRARY = new ThrownType(Exceptions.RUNTIME, false, Source.LIBRARY, true);
+    public static final ThrownType OF_DATABASE = new ThrownType(Exceptions.RUNTIME, false, Source.DATABASE, true);
+    public static final ThrownType ANY_UNCHECKED = new ThrownType(Exceptions.RUNTIME, false, Source.ANY, true);
 
-    public static Thrown anyOf(String type) {
-        return new Thrown(type, false, Source.ANY, false);
+    public static ThrownType anyOf(String type) {
+        return new ThrownType(type, false, Source.ANY, false);
     }
 
     public List<String> supertypes(ProgramIndex module) {

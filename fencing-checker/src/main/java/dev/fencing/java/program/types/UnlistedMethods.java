@@ -1,12 +1,12 @@
-package dev.fencing.code.types;
+package dev.fencing.java.program.types;
 
-import dev.fencing.code.library.EntryTypes;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.libraries.EntryTypes;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Callee;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

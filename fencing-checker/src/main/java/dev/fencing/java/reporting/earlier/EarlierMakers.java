@@ -1,23 +1,23 @@
-package dev.fencing.code.checks.earlier;
+package dev.fencing.java.reporting.earlier;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.file.Suppressions;
-import dev.fencing.code.dataflow.EpochFields;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.dataflow.EpochResults;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.EarlierReports;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.EarlierReports;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.evaluation.EpochFields;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.flow.evaluation.EpochResults;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.reporting.file.Suppressions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public record EarlierMakers(ProgramIndex module) {
                 .flatMap(this::makers)
                 .toList();
         boolean suppressed = makers.isEmpty() && places.stream().anyMatch(this::isSuppressed);
-        Set<String> names = places.stream().map(CodeSummaries::name).collect(Collectors.toSet());
+        Set<String> names = places.stream().map(CodeSummaryBuilder::name).collect(Collectors.toSet());
         return suppressed
                 ? finding.as(Rule.UnverifiableEpoch)
                 : finding.replacing(Optional.of(new EarlierReports.Makers(names, makers)));

@@ -1,22 +1,22 @@
-package dev.fencing.code.checks.earlier;
+package dev.fencing.java.reporting.earlier;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.EpochResults;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.EarlierReports;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.text.Expansion;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.EarlierReports;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.evaluation.EpochResults;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,12 +32,12 @@ public record EarlierPlaces(ProgramIndex module) {
 
     /** Returns a report about the code at a range, which names no table. */
     CallPaths.Write ofCode(Rule rule, Member member, Span at) {
-        return of(rule, member, at, "", Optional.empty(), CodeSummaries.name(member));
+        return of(rule, member, at, "", Optional.empty(), CodeSummaryBuilder.name(member));
     }
 
     /** The same for a report that names a table. */
     public CallPaths.Write ofCode(Rule rule, Member member, Span at, String table) {
-        return of(rule, member, at, table, Optional.empty(), CodeSummaries.name(member));
+        return of(rule, member, at, table, Optional.empty(), CodeSummaryBuilder.name(member));
     }
 
     /** Returns a report about a statement. That of a constant was made at its declaration, so it names no member. */
@@ -50,7 +50,7 @@ public record EarlierPlaces(ProgramIndex module) {
                 use.at(),
                 table,
                 digests(use).distinct().reduce(StatementDigest::and),
-                isInPlace ? CodeSummaries.name(member) : "");
+                isInPlace ? CodeSummaryBuilder.name(member) : "");
     }
 
     CallPaths.Write of(Rule rule, Member member, Span at, String table, Optional<StatementDigest> sql, String writer) {
@@ -60,7 +60,7 @@ public record EarlierPlaces(ProgramIndex module) {
                 member.className(),
                 writer,
                 file.text(),
-                CodeSummaries.of(CallGraph.of(module))
+                CodeSummaryBuilder.of(CallGraph.of(module))
                         .summarised(sql.map(old::about).orElse(old), file));
         return new CallPaths.Write(table, place, Optional.empty(), List.of(place), List.of());
     }

@@ -1,28 +1,28 @@
-package dev.fencing.code.checks.earlier;
+package dev.fencing.java.reporting.earlier;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.EvaluatedBody;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.EarlierReports;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.text.Expansion;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.EarlierReports;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.evaluation.EvaluatedBody;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -126,7 +126,7 @@ public record EarlierWrappers(ProgramIndex module) {
                                     use.at(),
                                     table,
                                     statement(place, use.at()),
-                                    CodeSummaries.name(member));
+                                    CodeSummaryBuilder.name(member));
                 });
     }
 

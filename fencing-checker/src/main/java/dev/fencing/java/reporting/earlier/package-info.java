@@ -18,6 +18,6 @@
  * {@code ClaimEntity.withQualifiedLiterals}.
  */
 @NullMarked
-package dev.fencing.code.checks.earlier;
+package dev.fencing.java.reporting.earlier;
 
 import org.jspecify.annotations.NullMarked;

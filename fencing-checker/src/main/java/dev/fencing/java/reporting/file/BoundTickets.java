@@ -1,14 +1,14 @@
-package dev.fencing.code.checks.file;
+package dev.fencing.java.reporting.file;
 
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.BodyTypes;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Provenance;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

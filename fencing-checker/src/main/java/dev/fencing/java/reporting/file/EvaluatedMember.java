@@ -1,12 +1,12 @@
-package dev.fencing.code.checks.file;
+package dev.fencing.java.reporting.file;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.checks.sql.ComputedNames;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.checks.sql.ComputedNames;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.scope.BodySyntax;
 import java.util.List;
 import java.util.function.Supplier;
 

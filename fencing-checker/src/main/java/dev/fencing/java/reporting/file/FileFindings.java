@@ -1,24 +1,24 @@
-package dev.fencing.code.checks.file;
+package dev.fencing.java.reporting.file;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.Allowance;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.Problem;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.flow.state.AllowanceAnnotation;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.flow.state.Problem;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,7 +44,7 @@ public final class FileFindings {
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final Map<String, WriteSite> sites = new LinkedHashMap<>();
     private final Set<String> statements = new HashSet<>();
-    private final Set<Allowance> used = new HashSet<>();
+    private final Set<AllowanceAnnotation> used = new HashSet<>();
     private final List<Finding> allowed = new ArrayList<>();
 
     /** The findings for which every statement so far is known to write other tables. */
@@ -66,7 +66,7 @@ public final class FileFindings {
     }
 
     /** Lists the writes of a statement as allowed, which its SQL alone has shown to be fenced. */
-    public void allowSites(TableName table, Span statement, Allowance allowance) {
+    public void allowSites(TableName table, Span statement, AllowanceAnnotation allowance) {
         sites.replaceAll((key, site) -> site.status() == WriteSite.Status.FENCED
                         && Names.table(site.table()).matches(table)
                         && statement.contains(new Span(site.start(), site.start()))
@@ -81,7 +81,7 @@ public final class FileFindings {
 
     /** Adds a problem. If it is a write, also lists the write, so that its allowance appears in reports. */
     public void add(EnclosingMember place, Problem problem) {
-        Optional<Allowance> allowance = add(place, Set.of(), problem.in(file));
+        Optional<AllowanceAnnotation> allowance = add(place, Set.of(), problem.in(file));
         String kind = WRITE_KINDS.get(problem.rule());
         if (kind != null && problem.table().isPresent()) {
             WriteSite site = new WriteSite(
@@ -103,13 +103,14 @@ public final class FileFindings {
      * Adds a finding unless the member, or a constant in its SQL, has an allowance. Returns that allowance if it is
      * valid.
      */
-    public Optional<Allowance> add(EnclosingMember place, Set<String> constants, Finding finding) {
+    public Optional<AllowanceAnnotation> add(EnclosingMember place, Set<String> constants, Finding finding) {
         return add(allowances(place, constants), finding);
     }
 
     /** The same for a statement. If it is a wrapper that a helper executes, that helper may have the allowance. */
-    public Optional<Allowance> add(EnclosingMember place, SqlUse use, Set<String> constants, Finding finding) {
-        List<Allowance> here = allowances(place, constants);
+    public Optional<AllowanceAnnotation> add(
+            EnclosingMember place, SqlUse use, Set<String> constants, Finding finding) {
+        List<AllowanceAnnotation> here = allowances(place, constants);
         if (use.is(SqlUse.Trait.OF_HELPER) && use.at().contains(new Span(finding.start(), finding.end()))) {
             CallGraph.of(module)
                     .positions(file)
@@ -119,8 +120,8 @@ public final class FileFindings {
         return add(here, finding);
     }
 
-    private List<Allowance> allowances(EnclosingMember place, Set<String> constants) {
-        List<Allowance> here = new ArrayList<>(place.allowances());
+    private List<AllowanceAnnotation> allowances(EnclosingMember place, Set<String> constants) {
+        List<AllowanceAnnotation> here = new ArrayList<>(place.allowances());
         constants.forEach(name -> here.addAll(ofField(name)));
         return here;
     }
@@ -139,7 +140,8 @@ public final class FileFindings {
     }
 
     /** Adds a finding, unless it has an allowance, for a member that need not have been evaluated. */
-    public Optional<Allowance> add(Member member, Rule rule, Span at, TableName table, String message, String fix) {
+    public Optional<AllowanceAnnotation> add(
+            Member member, Rule rule, Span at, TableName table, String message, String fix) {
         return add(
                 allowances(member),
                 new Problem(rule, at, Optional.of(table.toString()), message, Optional.of(fix)).in(file));
@@ -151,8 +153,8 @@ public final class FileFindings {
         add(allowances(member), problem.severe().in(file));
     }
 
-    public Optional<Allowance> add(List<Allowance> here, Finding finding) {
-        for (Allowance allowance : here) {
+    public Optional<AllowanceAnnotation> add(List<AllowanceAnnotation> here, Finding finding) {
+        for (AllowanceAnnotation allowance : here) {
             if (finding.table().map(Names::table).filter(allowance::covers).isPresent()) {
                 used.add(allowance);
                 allowed.add(finding);
@@ -163,16 +165,16 @@ public final class FileFindings {
         return Optional.empty();
     }
 
-    public List<Allowance> allowances(Member member) {
+    public List<AllowanceAnnotation> allowances(Member member) {
         return allowances(CallGraph.of(module).annotations(member), member.in());
     }
 
-    public List<Allowance> allowances(List<Annotation> annotations, Known in) {
-        return Allowance.in(annotations, in, module, declarations, today);
+    public List<AllowanceAnnotation> allowances(List<Annotation> annotations, Known in) {
+        return AllowanceAnnotation.in(annotations, in, module, declarations, today);
     }
 
     /** Notes that a member was not checked to its end: no write in it is fenced, and its allowances may be needed. */
-    public void withdrawProofs(Span member, List<Allowance> allowances) {
+    public void withdrawProofs(Span member, List<AllowanceAnnotation> allowances) {
         sites.values()
                 .removeIf(site -> site.status() == WriteSite.Status.FENCED
                         && member.contains(new Span(site.start(), site.start())));
@@ -199,7 +201,7 @@ public final class FileFindings {
     }
 
     /** The allowances at the declaration of a constant. */
-    public List<Allowance> ofField(String qualified) {
+    public List<AllowanceAnnotation> ofField(String qualified) {
 
         return module.field(Names.parent(qualified), Names.simple(qualified))
                 .map(field -> allowances(field.field().annotations(), field.in()))
@@ -207,8 +209,8 @@ public final class FileFindings {
     }
 
     /** Returns the findings, including those about allowances. */
-    public CheckResult result(List<Allowance> allowances) {
-        for (Allowance allowance : allowances) {
+    public CheckResult result(List<AllowanceAnnotation> allowances) {
+        for (AllowanceAnnotation allowance : allowances) {
             if (allowance.problem().isPresent()) {
                 put(new Problem(
                                 Rule.InvalidAllowance,

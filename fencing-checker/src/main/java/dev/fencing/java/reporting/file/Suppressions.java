@@ -1,15 +1,15 @@
-package dev.fencing.code.checks.file;
+package dev.fencing.java.reporting.file;
 
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 

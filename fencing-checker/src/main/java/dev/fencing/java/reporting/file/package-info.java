@@ -1,5 +1,5 @@
 /** What all checks of one file share: its evaluated members, and the findings and writes so far. */
 @NullMarked
-package dev.fencing.code.checks.file;
+package dev.fencing.java.reporting.file;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,28 +1,26 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.JobAdvice;
-import dev.fencing.code.checks.advice.MigrationAdvice;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.Deliveries;
-import dev.fencing.code.library.JavaTime;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.fixes.WorkerFacts;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.libraries.Deliveries;
+import dev.fencing.java.libraries.JavaTime;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -132,7 +130,7 @@ final class ClaimlessAdvice {
     }
 
     private boolean usesRuntime(Member member) {
-        return new Roles(graph.module()).takesEpoch(member)
+        return new MemberRoles(graph.module()).takesEpoch(member)
                 || graph.body(member).callsRuntime();
     }
 

@@ -1,36 +1,34 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.checks.advice.Initiators;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.checks.advice.PredicateAdvice;
-import dev.fencing.code.checks.advice.RequestAdvice;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.Causality;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.message.CallerFixes;
-import dev.fencing.rule.message.ClaimMessages;
-import dev.fencing.rule.result.Results;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.Wording;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.Causality;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.fixes.CausalLinks;
+import dev.fencing.java.claims.fixes.WorkerFacts;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.libraries.LibraryTypes;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sqlrules.message.CallerFixes;
+import dev.fencing.sqlrules.message.ClaimMessages;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +61,7 @@ public final class EpochAdvice {
     }
 
     public CheckResult apply(SourceFile file, CheckResult result) {
-        return Results.map(
+        return ResultFilters.map(
                 result,
                 finding -> graph.positions(file)
                         .innermost(new Span(finding.start(), finding.start()))
@@ -122,7 +120,7 @@ public final class EpochAdvice {
         List<String> steps = new ArrayList<>();
         table.ifPresent(written -> transactions.inTransactionOf(member).stream()
                 .filter(each -> transactions.checksInOwnWrite(each, written.name())
-                        && new Roles(graph.module()).fencedWrite(each).isEmpty())
+                        && new MemberRoles(graph.module()).fencedWrite(each).isEmpty())
                 .forEach(each -> steps.add(annotate(each, written)
                         + ", because only then does the claim check inside its statement count.")));
         // No mark mends a statement whose SQL is at fault.
@@ -202,7 +200,7 @@ public final class EpochAdvice {
         }
         boolean isUnused = finding.fixKind() == FixKind.TEST_RESULT;
         // A @FencedWrite method leaves the test to its callers.
-        return isUnused && new Roles(graph.module()).fencedWrite(member).isEmpty()
+        return isUnused && new MemberRoles(graph.module()).fencedWrite(member).isEmpty()
                 ? finding.advising(ofUnusedResult(finding, member))
                 : finding;
     }

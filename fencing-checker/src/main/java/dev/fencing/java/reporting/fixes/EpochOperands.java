@@ -1,29 +1,29 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.ClaimValues;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.parse.EpochMentions;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.summaries.BoundValueTracer;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.EpochMentions;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,11 +32,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lists the values that a method compares with an epoch column, in SQL or in Java, for {@link UnmarkedEpochs}. */
-final class EpochOperands {
+public final class EpochOperands {
 
-    sealed interface Operand {}
+    public sealed interface Operand {}
 
-    record InBody(Mention at) implements Operand {}
+    public record InBody(Mention at) implements Operand {}
 
     /** A parameter of a method that a library implements. */
     record OfMethod(Member method, int position) implements Operand {}
@@ -51,7 +51,8 @@ final class EpochOperands {
     private final EpochMentions columns;
     private final ClaimTypes types;
 
-    EpochOperands(DeclaredSql declared, MethodSummaries summaries, ClaimTypes types, Stream<String> epochColumns) {
+    public EpochOperands(
+            DeclaredSql declared, MethodSummaries summaries, ClaimTypes types, Stream<String> epochColumns) {
         this.types = types;
         this.module = declared.module();
         this.graph = CallGraph.of(module);
@@ -60,7 +61,7 @@ final class EpochOperands {
         this.columns = new EpochMentions(epochColumns);
     }
 
-    List<Operand> in(Member member) {
+    public List<Operand> in(Member member) {
         Callee callee = module.methods().callee(member);
         if (callee.claims() || member.isCompiled()) {
             return List.of();
@@ -80,10 +81,10 @@ final class EpochOperands {
     }
 
     private void addBound(Member member, Optional<MethodState> body, SqlUse use, ParsedSql text, List<Operand> found) {
-        List<String> names = Placeholders.names(text);
+        List<String> names = BindParameters.names(text);
         for (int ordinal : columns.parameters(text)) {
             String name = names.get(ordinal);
-            use.bound(name, ordinal, Placeholders.in(text))
+            use.bound(name, ordinal, BindParameters.in(text))
                     .flatMap(bound -> operand(member, body, bound.at(), name))
                     .ifPresent(found::add);
         }
@@ -97,13 +98,13 @@ final class EpochOperands {
                 .mapToObj(position ->
                         property(body.typeOf(parameters.get(position)), name).orElse(new OfMethod(member, position)))
                 .findFirst()
-                .or(() -> state.flatMap(each -> new ClaimValues(each).traced())
+                .or(() -> state.flatMap(each -> new BoundValueTracer(each).traced())
                         .flatMap(values -> values.argumentAt(at))
                         .flatMap(argument -> expressionAt(member, argument.span()))
                         .map(value -> property(body.type(value.at()), name).orElse(new InBody(value))));
     }
 
-    Optional<Mention> expressionAt(Member member, Span at) {
+    public Optional<Mention> expressionAt(Member member, Span at) {
         return graph.body(member).syntax().expressions().stream()
                 .filter(each -> each.span().equals(at))
                 .findFirst()

@@ -1,35 +1,35 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.declarations.TableDeclarations;
-import dev.fencing.code.execution.Dispatch;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.execution.SpringPresence;
-import dev.fencing.code.paths.PoolTracer;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Usages;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.FenceChoice;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.SetUpStep;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.FenceChoice;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.SetUpStep;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.JobDispatch;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.SpringPresence;
+import dev.fencing.java.jobs.paths.PoolTracer;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.declarations.TableDeclarations;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +64,9 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
     /** An annotation without tables may be for any. Only the plugin knows all writes, and so can tell. */
     private boolean hasFencedWrite(FencedTable table) {
         return graph.inFilesWith("FencedWrite")
-                .flatMap(each -> new Roles(graph.module()).fencedWrite(each).stream())
+                .flatMap(each -> new MemberRoles(graph.module()).fencedWrite(each).stream())
                 .anyMatch(tables -> tables.isEmpty()
-                        ? View.of(graph.module()) != View.WHOLE_BUILD
+                        ? BuildVisibility.of(graph.module()) != BuildVisibility.WHOLE_BUILD
                         : tables.stream().anyMatch(table.name()::matches));
     }
 
@@ -117,7 +117,7 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
     private boolean takesAnnotation(Member job, Set<Member> callers) {
         boolean dispatches = Links.of(graph).from(job).stream()
                 .anyMatch(link -> callers.contains(link.callee())
-                        && new Dispatch(graph).runsJob(job, job, link.call(), link.callee()));
+                        && new JobDispatch(graph).runsJob(job, job, link.call(), link.callee()));
         // A listener that hands its work over needs no lease, but its task does.
         boolean handsOver = !new JobAdvice(graph).isTimer(job) && new HandOffs(graph).startsWork(job);
         // Only the paths show which lock covers a write, and so which name it needs.

@@ -1,17 +1,17 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Handlers;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Fix;
+import dev.fencing.finding.Fix;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.HandlerMethods;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,7 @@ public record HandOffAdvice(CallGraph graph) {
         for (Member member : links.above(Stream.of(start), isJob.negate())) {
             if (isJob.test(member)) {
                 jobs.add(member);
-            } else if (links.to(member).isEmpty() || Handlers.of(graph).contains(member)) {
+            } else if (links.to(member).isEmpty() || HandlerMethods.of(graph).contains(member)) {
                 return Optional.empty();
             }
         }

@@ -1,15 +1,15 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.library.RequestHandlers;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.table.TableName;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.libraries.RequestHandlers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.sql.tables.TableName;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class Initiators {
 
     /** Whether every chain of callers leads to a request, or to a non-job writer of the table. */
     boolean areRequestsOrWriters(Member start, TableName table) {
-        Roles roles = new Roles(graph.module());
+        MemberRoles roles = new MemberRoles(graph.module());
         Worklist<Member> pending = Worklist.of(List.of(start));
         for (Member member : pending) {
             if (roles.nonJobTables(member).keySet().stream().anyMatch(table::matches)

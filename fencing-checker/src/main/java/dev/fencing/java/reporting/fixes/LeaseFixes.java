@@ -1,28 +1,28 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.JobAdvice.Work;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.Dispatch;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.execution.SpringPresence;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.ReportedPath;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.message.Language;
+import dev.fencing.finding.Fix;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.JobDispatch;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.jobs.execution.SpringPresence;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.ReportedPath;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.fixes.JobAdvice.Work;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sqlrules.message.Language;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,7 +39,7 @@ public final class LeaseFixes {
             "Create the coroutine's dispatcher in the job, and wait for the coroutine: CurrentJob.executor(Dispatchers.IO.asExecutor()).asCoroutineDispatcher().";
 
     private final CallGraph graph;
-    private final Contexts contexts;
+    private final CallContexts contexts;
     private final Paths paths;
     private final boolean hasOnlyOwnClaims;
     private final Language language;
@@ -47,7 +47,7 @@ public final class LeaseFixes {
     private final JobAdvice jobs;
     private final HandOffAdvice handOffs;
 
-    LeaseFixes(CallGraph graph, Contexts contexts, Paths paths, boolean hasOnlyOwnClaims, Language language) {
+    LeaseFixes(CallGraph graph, CallContexts contexts, Paths paths, boolean hasOnlyOwnClaims, Language language) {
         this.graph = graph;
         this.contexts = contexts;
         this.paths = paths;
@@ -82,7 +82,7 @@ public final class LeaseFixes {
     private Optional<Member> handler(ReportedPath route, List<PathStep> chain) {
         for (PathStep step : chain) {
             if (step.next() instanceof PathStep.Call call
-                    && new Dispatch(graph).runsJob(route.first().member(), step.member(), step.at(), call.callee())
+                    && new JobDispatch(graph).runsJob(route.first().member(), step.member(), step.at(), call.callee())
                     && Components.of(graph).mayIntercept(call.callee())
                     && ProxyTracer.of(graph)
                             .withoutProxy(
@@ -128,8 +128,8 @@ public final class LeaseFixes {
                 .or(() -> handOff.flatMap(messages::inheritingAsync));
         PathStep step = handOff.orElse(route.first());
         Member from = async.orElse(step.member());
-        boolean isFenced =
-                Contexts.areFenced(contexts.of(from)) || Contexts.areFenced(contexts.at(step.member(), step.at()));
+        boolean isFenced = CallContexts.areFenced(contexts.of(from))
+                || CallContexts.areFenced(contexts.at(step.member(), step.at()));
         Optional<List<Member>> waiting = isFenced ? Optional.of(List.of()) : handOffs.waitingJobs(from);
         boolean isTask = async.isPresent() || new HandOffs(graph).isCertain(from, step.at());
         if (waiting.isEmpty()) {

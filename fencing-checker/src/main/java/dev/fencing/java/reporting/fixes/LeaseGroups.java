@@ -1,14 +1,14 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Annotation;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Annotation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.table.FencedTable;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.sql.tables.FencedTable;
 
 /** The fixes for a Java migration of Flyway or Liquibase, which can be no job. */
 public final class MigrationAdvice {

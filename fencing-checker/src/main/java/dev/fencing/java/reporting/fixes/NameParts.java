@@ -1,14 +1,14 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.SourceFile;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.SourceFile;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

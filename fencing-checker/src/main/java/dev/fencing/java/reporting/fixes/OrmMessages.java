@@ -1,14 +1,14 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.SpringPresence;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.rule.message.Language;
-import dev.fencing.table.FencedTable;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.SpringPresence;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.message.Language;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,25 +1,25 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.execution.Contexts;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.FencedJobMethods;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.NamedMethods;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.execution.SpringPresence;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.ReportedPath;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.message.Language;
+import dev.fencing.finding.Fix;
+import dev.fencing.java.jobs.execution.CallContexts;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.FencedJobMethods;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.execution.NamedMethods;
+import dev.fencing.java.jobs.execution.SpringPresence;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.jobs.paths.ReportedPath;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.sqlrules.message.Language;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,13 +32,13 @@ import java.util.stream.Stream;
 public final class PathFixes {
 
     private final CallGraph graph;
-    private final Contexts contexts;
+    private final CallContexts contexts;
     private final PathMessages messages;
     private final HandOffAdvice handOffs;
     private final LeaseFixes leases;
     private final WriterAdvice writers;
 
-    public PathFixes(CallGraph graph, Contexts contexts, Paths paths, boolean hasOnlyOwnClaims, Language language) {
+    public PathFixes(CallGraph graph, CallContexts contexts, Paths paths, boolean hasOnlyOwnClaims, Language language) {
         this.leases = new LeaseFixes(graph, contexts, paths, hasOnlyOwnClaims, language);
         this.writers = new WriterAdvice(graph, language);
         this.graph = graph;
@@ -141,7 +141,7 @@ public final class PathFixes {
     /** Returns the fix for code that has a claim, but writes on a connection that does not check it. */
     private String underClaim(Member member) {
         return SpringPresence.of(graph).isAbsent(member)
-                        || new Roles(graph.module()).takes(member, FencingRuntime.TRANSACTION)
+                        || new MemberRoles(graph.module()).takes(member, FencingRuntime.TRANSACTION)
                 ? "Write on tx.connection() of a FencedTransaction."
                 : "Run it in a fenced transaction, such as that of a @FencedJob method.";
     }
@@ -173,6 +173,6 @@ public final class PathFixes {
 
     /** A framework may call an annotated method for its neighbour, as it calls a fallback. */
     private boolean servesFencedJob(Member member) {
-        return Member.of(member.in()).stream().anyMatch(each -> Contexts.areFenced(contexts.of(each)));
+        return Member.of(member.in()).stream().anyMatch(each -> CallContexts.areFenced(contexts.of(each)));
     }
 }

@@ -1,27 +1,27 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Placements;
-import dev.fencing.code.execution.Receivers;
-import dev.fencing.code.execution.SecondCallers;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.paths.CodeSummaries;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.PoolTracer;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.Reach.Cover;
-import dev.fencing.code.paths.ReportedPath;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.message.Language;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.PathReceivers;
+import dev.fencing.java.jobs.execution.Placements;
+import dev.fencing.java.jobs.execution.SecondCallers;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PoolTracer;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.jobs.paths.Reach.Cover;
+import dev.fencing.java.jobs.paths.ReportedPath;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sqlrules.message.Language;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -59,7 +59,9 @@ public record PathMessages(CallGraph graph) {
             return "";
         }
         return " Nothing calls " + (first.size() == 1 ? name(first.get(0)) : "any of them")
-                + (View.of(graph.module()) == View.WHOLE_BUILD ? " in this build." : " in this module.");
+                + (BuildVisibility.of(graph.module()) == BuildVisibility.WHOLE_BUILD
+                        ? " in this build."
+                        : " in this module.");
     }
 
     private boolean isUnused(Member member) {
@@ -67,7 +69,8 @@ public record PathMessages(CallGraph graph) {
         List<Links.Link> calls = Links.of(graph).to(member);
         boolean areOfOtherClasses = !calls.isEmpty()
                 && calls.stream()
-                        .allMatch(link -> new Receivers(graph).narrow(link, "").isEmpty());
+                        .allMatch(link ->
+                                new PathReceivers(graph).narrow(link, "").isEmpty());
         return !member.isConstructor()
                 && (entries.isUncalled(member) || areOfOtherClasses)
                 && !entries.mayBeJob(member)
@@ -79,7 +82,7 @@ public record PathMessages(CallGraph graph) {
 
     /** Returns the name of a member as messages show it, such as {@code Stock.reserve}. */
     public static String name(Member member) {
-        return KotlinLibrary.sourceName(CodeSummaries.fullName(member));
+        return KotlinLibrary.sourceName(CodeSummaryBuilder.fullName(member));
     }
 
     public static Language language(Member member) {

@@ -1,9 +1,9 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.UnclearInjection;
-import dev.fencing.rule.Fix;
+import dev.fencing.finding.Fix;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.UnclearInjection;
+import dev.fencing.java.program.calls.CallGraph;
 import java.util.List;
 
 /** Says how a write on another pool gets the job's. */

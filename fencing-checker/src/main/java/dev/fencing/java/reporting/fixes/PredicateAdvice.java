@@ -1,18 +1,18 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.types.Usages;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.fix.Repeats;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.fix.RepeatedWrites;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -49,7 +49,7 @@ public record PredicateAdvice(CallGraph graph, Declarations declarations) {
         boolean isStrict = finding.table()
                 .map(Names::table)
                 .flatMap(declarations::fenced)
-                .filter(Repeats::areRefusedBy)
+                .filter(RepeatedWrites::areRefusedBy)
                 .isPresent();
         boolean saysSo = finding.fix().partFor(Fix.Caller.REPEATING_JOB).isPresent();
         return addsPredicate && isStrict && !saysSo && isOfJob(member)
@@ -64,7 +64,7 @@ public record PredicateAdvice(CallGraph graph, Declarations declarations) {
                         .accesses(new ProgramIndex.KnownField(member.in(), constant))
                         .map(use -> use.member()))
                 .orElseGet(() -> Stream.of(member));
-        Roles roles = new Roles(graph.module());
+        MemberRoles roles = new MemberRoles(graph.module());
         return Links.of(graph).above(writers).stream()
                 .anyMatch(each -> roles.isJob(each) && roles.fencedWrite(each).isEmpty());
     }

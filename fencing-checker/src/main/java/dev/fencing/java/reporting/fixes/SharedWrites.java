@@ -1,14 +1,14 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,23 +1,22 @@
-package dev.fencing.code.checks.claims;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.checks.advice.PathMessages;
-import dev.fencing.code.dataflow.EpochFields;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.evaluation.EpochFields;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +27,7 @@ import java.util.Set;
  * Finds the parameters and fields that carry a value to an epoch column, but lack {@code @FencingEpoch}. It serves only
  * the text of a fix: once they are marked, the check judges what their callers pass.
  */
-final class UnmarkedEpochs {
+public final class UnmarkedEpochs {
 
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -46,7 +45,7 @@ final class UnmarkedEpochs {
      * Describes each declaration on the way of these values, as in "the parameter epoch of Outbox.complete". There are
      * none if a value is plainly no epoch of a claim, because marks would then not be enough.
      */
-    static List<String> behind(CallGraph graph, Collection<EpochOperands.Operand> operands) {
+    public static List<String> behind(CallGraph graph, Collection<EpochOperands.Operand> operands) {
         UnmarkedEpochs search = new UnmarkedEpochs(graph);
         for (EpochOperands.Operand operand : operands) {
             if (operand instanceof EpochOperands.InBody value) {

@@ -1,17 +1,17 @@
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.Roles;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.paths.Reach.Cover;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.message.Language;
-import dev.fencing.table.FencedTable;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.MemberRoles;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.jobs.paths.Reach.Cover;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.message.Language;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -88,7 +88,7 @@ public final class WriterAdvice {
     }
 
     private boolean isWriter(Member member) {
-        return !new Roles(graph.module()).nonJobTables(member).isEmpty();
+        return !new MemberRoles(graph.module()).nonJobTables(member).isEmpty();
     }
 
     private static String extend(Member member, List<String> tables) {

@@ -1,5 +1,5 @@
 /** The messages and fixes for jobs, paths and entities. */
 @NullMarked
-package dev.fencing.code.checks.advice;
+package dev.fencing.java.reporting.fixes;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
 import java.util.List;
 
 /**

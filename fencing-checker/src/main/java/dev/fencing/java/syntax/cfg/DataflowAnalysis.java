@@ -1,10 +1,10 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
 import java.util.Map;
 import java.util.Optional;
 
 /** A forward dataflow analysis over immutable states of type {@code S}. */
-public interface Analysis<S> {
+public interface DataflowAnalysis<S> {
 
     /** Returns the state on each kind of outgoing edge. An edge without a state is not taken. */
     Map<Edge.Kind, S> transfer(Node node, S before);

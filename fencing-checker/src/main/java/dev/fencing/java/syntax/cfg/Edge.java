@@ -1,4 +1,4 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
 /** A transfer of control between two nodes. */
 public record Edge(Node from, Kind kind, Node to) {

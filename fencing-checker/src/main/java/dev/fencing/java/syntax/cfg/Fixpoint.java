@@ -1,4 +1,4 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

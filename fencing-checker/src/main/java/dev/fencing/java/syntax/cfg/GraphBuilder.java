@@ -1,10 +1,10 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
-import dev.fencing.code.cfg.Edge.Kind;
-import dev.fencing.code.tree.Cases;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.syntax.cfg.Edge.Kind;
+import dev.fencing.java.syntax.tree.Cases;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

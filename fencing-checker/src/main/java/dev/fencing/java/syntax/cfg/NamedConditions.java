@@ -1,9 +1,9 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

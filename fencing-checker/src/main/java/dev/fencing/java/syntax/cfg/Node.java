@@ -1,6 +1,6 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
-import dev.fencing.budget.Worklist;
+import dev.fencing.java.budget.Worklist;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

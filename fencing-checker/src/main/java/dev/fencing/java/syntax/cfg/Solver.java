@@ -1,6 +1,6 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
-import dev.fencing.budget.Budget;
+import dev.fencing.java.budget.Budget;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -13,16 +13,16 @@ import java.util.Optional;
  */
 public final class Solver<S> {
 
-    private final Analysis<S> analysis;
+    private final DataflowAnalysis<S> analysis;
     private final IdentityHashMap<Edge, S> states = new IdentityHashMap<>();
     private final Map<Node, S> loops = new HashMap<>();
 
-    private Solver(Analysis<S> analysis) {
+    private Solver(DataflowAnalysis<S> analysis) {
         this.analysis = analysis;
     }
 
     /** Returns the state at the normal exit, or nothing if that is unreachable. */
-    public static <S> Optional<S> solve(ControlFlowGraph graph, S entry, Analysis<S> analysis) {
+    public static <S> Optional<S> solve(ControlFlowGraph graph, S entry, DataflowAnalysis<S> analysis) {
         return new Solver<>(analysis).run(graph.nodes(), entry);
     }
 

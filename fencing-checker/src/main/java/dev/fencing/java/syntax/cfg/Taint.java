@@ -1,10 +1,10 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * Finds the expressions of a body that are computed from given variables or calls. The state is the tainted variables.
  */
-public final class Taint implements Analysis<Set<String>> {
+public final class Taint implements DataflowAnalysis<Set<String>> {
 
     private record LambdaEntry(Span lambda, Set<String> tainted) {}
 
@@ -70,7 +70,7 @@ public final class Taint implements Analysis<Set<String>> {
                 assign(name.name(), assignment.operator().equals("=") ? assignment.value() : assignment, after);
             }
         }
-        return Analysis.onEveryEdge(after, join(before, after));
+        return DataflowAnalysis.onEveryEdge(after, join(before, after));
     }
 
     private void mark(Object code, Set<String> variables) {

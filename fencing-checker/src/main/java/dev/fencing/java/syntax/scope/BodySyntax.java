@@ -1,14 +1,14 @@
-package dev.fencing.code.scope;
+package dev.fencing.java.syntax.scope;
 
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.scope.Scopes.Context;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.syntax.scope.NameBinder.Context;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +29,7 @@ public final class BodySyntax {
 
     final Predicate<Expression.Call> computesResult;
 
-    private final Scopes scopes;
+    private final NameBinder scopes;
     private final IdentityHashMap<LocalVariable, Expression> reassigned = new IdentityHashMap<>();
     private final List<Expression> expressions = new ArrayList<>();
     private final List<Expression.Call> calls = new ArrayList<>();
@@ -47,7 +47,7 @@ public final class BodySyntax {
     /** {@code computesResult} selects the calls whose source code shows that they do not just return an argument. */
     public BodySyntax(List<?> roots, Predicate<Expression.Call> computesResult) {
         this.computesResult = computesResult;
-        scopes = new Scopes(roots);
+        scopes = new NameBinder(roots);
         for (Object node : scopes.nodes) {
             if (node instanceof Expression each) {
                 expressions.add(each);
@@ -288,8 +288,8 @@ public final class BodySyntax {
         return Optional.ofNullable(localTypes.get(name));
     }
 
-    public Sources sources() {
-        return new Sources(this);
+    public ValueSources sources() {
+        return new ValueSources(this);
     }
 
     /** Returns the field that one of the indexed methods returns, if that is all that it does. */
@@ -398,8 +398,9 @@ public final class BodySyntax {
         Expression.Call call;
         if (each instanceof Expression.New created) {
             Expression type = new Expression.Name(
-                    each.span(), created.type(), created.body().isEmpty() ? each.facts() : Facts.NONE);
-            call = new Expression.Call(each.span(), Optional.of(type), CONSTRUCTOR, created.arguments(), Facts.NONE);
+                    each.span(), created.type(), created.body().isEmpty() ? each.facts() : CompilerFacts.NONE);
+            call = new Expression.Call(
+                    each.span(), Optional.of(type), CONSTRUCTOR, created.arguments(), CompilerFacts.NONE);
         } else {
             Expression.Reference reference = (Expression.Reference) each;
             String name = reference.name().equals("new") ? CONSTRUCTOR : reference.name();
@@ -407,8 +408,8 @@ public final class BodySyntax {
                     each.span(),
                     Optional.of(reference.target()),
                     name,
-                    List.of(new Expression.Name(each.span(), "", Facts.NONE)),
-                    Facts.NONE);
+                    List.of(new Expression.Name(each.span(), "", CompilerFacts.NONE)),
+                    CompilerFacts.NONE);
         }
         scopes.contexts.put(call, new Context(each, function, outer.store()));
         scopes.contexts.put(call.receiver().orElseThrow(), new Context(call, outer.function(), outer.store()));

@@ -1,15 +1,15 @@
-package dev.fencing.code.scope;
+package dev.fencing.java.syntax.scope;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Relates positions in a member to its branches. */
-public final class Branches {
+public final class BranchPositions {
 
-    private Branches() {}
+    private BranchPositions() {}
 
     /** Whether two positions are in different branches of one {@code if} or {@code switch}. */
     public static boolean areAlternatives(BodySyntax syntax, Span first, Span second) {

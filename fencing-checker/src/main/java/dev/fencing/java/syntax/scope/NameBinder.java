@@ -1,11 +1,11 @@
-package dev.fencing.code.scope;
+package dev.fencing.java.syntax.scope;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Walks a tree in source order, without recursion, and binds each name to its declaration. */
-final class Scopes {
+final class NameBinder {
     /**
      * The surroundings of a node.
      *
@@ -45,7 +45,7 @@ final class Scopes {
     private final Deque<Shadowed> shadowed = new ArrayDeque<>();
     private final Deque<Object> pending = new ArrayDeque<>();
 
-    Scopes(List<?> roots) {
+    NameBinder(List<?> roots) {
         schedule(roots, Context.ROOT);
         while (!pending.isEmpty()) {
             Object next = pending.pop();

@@ -1,7 +1,7 @@
-package dev.fencing.code.scope;
+package dev.fencing.java.syntax.scope;
 
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
 
 /**
  * Reads what the tree does not keep. A plain search of a file's text may select candidates, but it also finds comments

@@ -1,10 +1,10 @@
-package dev.fencing.code.scope;
+package dev.fencing.java.syntax.scope;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The one step back from an expression to those whose value it may have. Every analysis that asks where a value comes
  * from takes this step, and judges only the expressions at which it ends. The step ignores the order of statements.
  */
-public record Sources(BodySyntax syntax) {
+public record ValueSources(BodySyntax syntax) {
 
     /** These make a value of their own, or take one from where the body does not show. */
     private static final Set<Class<? extends Expression>> ENDS = Set.of(

@@ -1,4 +1,4 @@
-package dev.fencing.code.tree;
+package dev.fencing.java.syntax.tree;
 
 import java.util.Optional;
 
@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param owner the qualified name of the class that declares the field or method
  * @param constant its value, if it is a string constant
  */
-public record Facts(Optional<String> type, Optional<String> owner, Optional<String> constant) {
+public record CompilerFacts(Optional<String> type, Optional<String> owner, Optional<String> constant) {
 
-    public static final Facts NONE = new Facts(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final CompilerFacts NONE = new CompilerFacts(Optional.empty(), Optional.empty(), Optional.empty());
 }

@@ -1,4 +1,4 @@
-package dev.fencing.code.tree;
+package dev.fencing.java.syntax.tree;
 
 import dev.fencing.sql.SqlText;
 import java.util.List;
@@ -13,8 +13,8 @@ public sealed interface Expression {
     Span span();
 
     /** Returns the compiler's type information, which is empty for source that was only parsed. */
-    default Facts facts() {
-        return Facts.NONE;
+    default CompilerFacts facts() {
+        return CompilerFacts.NONE;
     }
 
     /** A string, text block or character literal, with escapes resolved and source positions kept. */
@@ -27,13 +27,13 @@ public sealed interface Expression {
     record ClassLiteral(Span span, String type) implements Expression {}
 
     /** A name on its own: a variable, a field, or the beginning of a type's name. */
-    record Name(Span span, String name, Facts facts) implements Expression {}
+    record Name(Span span, String name, CompilerFacts facts) implements Expression {}
 
     /** {@code target.name} */
-    record Select(Span span, Expression target, String name, Facts facts) implements Expression {}
+    record Select(Span span, Expression target, String name, CompilerFacts facts) implements Expression {}
 
     /** A method call. The receiver is empty for an unqualified call. */
-    record Call(Span span, Optional<Expression> receiver, String name, List<Expression> arguments, Facts facts)
+    record Call(Span span, Optional<Expression> receiver, String name, List<Expression> arguments, CompilerFacts facts)
             implements Expression {}
 
     /**
@@ -47,10 +47,15 @@ public sealed interface Expression {
             String type,
             List<Expression> arguments,
             Optional<TypeDeclaration> body,
-            Facts facts,
+            CompilerFacts facts,
             Optional<Expression> outer)
             implements Expression {
-        public New(Span span, String type, List<Expression> arguments, Optional<TypeDeclaration> body, Facts facts) {
+        public New(
+                Span span,
+                String type,
+                List<Expression> arguments,
+                Optional<TypeDeclaration> body,
+                CompilerFacts facts) {
             this(span, type, arguments, body, facts, Optional.empty());
         }
     }
@@ -59,7 +64,7 @@ public sealed interface Expression {
     record Array(Span span, List<Expression> elements) implements Expression {}
 
     /** A chain of {@code +}: string concatenation or addition, depending on the operands. */
-    record Concatenation(Span span, List<Expression> parts, Facts facts) implements Expression {}
+    record Concatenation(Span span, List<Expression> parts, CompilerFacts facts) implements Expression {}
 
     /** {@code condition ? whenTrue : whenFalse} */
     record Conditional(Span span, Expression condition, Expression whenTrue, Expression whenFalse)
@@ -79,7 +84,7 @@ public sealed interface Expression {
             implements Expression {}
 
     /** {@code target::name} */
-    record Reference(Span span, Expression target, String name, Facts facts, Optional<Boolean> givesNothing)
+    record Reference(Span span, Expression target, String name, CompilerFacts facts, Optional<Boolean> givesNothing)
             implements Expression {}
 
     /**

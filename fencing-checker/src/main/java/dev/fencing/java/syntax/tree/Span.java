@@ -1,4 +1,4 @@
-package dev.fencing.code.tree;
+package dev.fencing.java.syntax.tree;
 
 /**
  * A range of a source file, in UTF-16 units from 0.

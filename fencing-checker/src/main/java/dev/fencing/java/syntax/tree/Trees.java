@@ -1,6 +1,6 @@
-package dev.fencing.code.tree;
+package dev.fencing.java.syntax.tree;
 
-import dev.fencing.budget.Budget;
+import dev.fencing.java.budget.Budget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.fencing.code.tree;
+package dev.fencing.java.syntax.tree;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.fencing.text;
+package dev.fencing.java.values.strings;
 
 import java.util.Locale;
 import java.util.Set;

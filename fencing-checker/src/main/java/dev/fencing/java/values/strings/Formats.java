@@ -1,10 +1,10 @@
-package dev.fencing.text;
+package dev.fencing.java.values.strings;
 
+import dev.fencing.java.values.strings.TextExpression.Choice;
+import dev.fencing.java.values.strings.TextExpression.Constant;
+import dev.fencing.java.values.strings.TextExpression.Joined;
+import dev.fencing.java.values.strings.TextExpression.Literal;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.TextExpression.Choice;
-import dev.fencing.text.TextExpression.Constant;
-import dev.fencing.text.TextExpression.Joined;
-import dev.fencing.text.TextExpression.Literal;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

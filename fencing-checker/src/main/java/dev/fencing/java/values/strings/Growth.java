@@ -1,7 +1,7 @@
-package dev.fencing.text;
+package dev.fencing.java.values.strings;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.text.TextExpression.Joined;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.values.strings.TextExpression.Joined;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;

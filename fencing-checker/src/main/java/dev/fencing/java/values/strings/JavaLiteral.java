@@ -1,4 +1,4 @@
-package dev.fencing.text;
+package dev.fencing.java.values.strings;
 
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;

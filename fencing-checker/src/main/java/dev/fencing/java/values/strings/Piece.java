@@ -1,8 +1,8 @@
-package dev.fencing.text;
+package dev.fencing.java.values.strings;
 
-import dev.fencing.budget.Budget;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.values.strings.Expansion.Context;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.Expansion.Context;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

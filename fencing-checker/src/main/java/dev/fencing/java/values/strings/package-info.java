@@ -5,6 +5,6 @@
  * <p>It depends on no Java parser, so both front ends produce the same SQL.
  */
 @NullMarked
-package dev.fencing.text;
+package dev.fencing.java.values.strings;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,10 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.Scope;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,12 +1,12 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.Term;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.CaseExpression;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.CaseExpression;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.writes.Write;
 
 /** What the database returns for a claim or a claim check. */
 public enum ClaimOutput {
@@ -46,7 +46,7 @@ public enum ClaimOutput {
      */
     private static boolean mayKeepEpoch(Write write, ClaimTable table) {
         return (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns)
-                || StoredEpochs.of(write, table).anyMatch(value -> hasKeepingBranch(value, table));
+                || EpochAssignments.of(write, table).anyMatch(value -> hasKeepingBranch(value, table));
     }
 
     private static boolean hasKeepingBranch(Tokens value, ClaimTable table) {

@@ -1,12 +1,12 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.Term;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.RowLock;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.RowLock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.EpochUse;
-import dev.fencing.proof.Reason;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sql.proof.Reason;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.Scope;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.CaseExpression;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.write.Assignment;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.CaseExpression;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.writes.Assignment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

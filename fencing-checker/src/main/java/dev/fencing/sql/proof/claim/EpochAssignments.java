@@ -1,25 +1,25 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.fence.InsertProof;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Write;
-import dev.fencing.write.Writes;
+import dev.fencing.sql.proof.fence.InsertProof;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.Writes;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the expressions that a write stores in the epoch column of a claim table. */
-public final class StoredEpochs {
+public final class EpochAssignments {
 
-    private StoredEpochs() {}
+    private EpochAssignments() {}
 
     /** Returns the ways in which the session remembers the stored epoch, whichever of its branches the write takes. */
     public static Set<String> rememberedBy(Write write, ClaimTable table) {
         return of(write, table)
-                .map(StoredEpochs::sessionValues)
+                .map(EpochAssignments::sessionValues)
                 .reduce((one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet()))
                 .orElse(Set.of());
     }

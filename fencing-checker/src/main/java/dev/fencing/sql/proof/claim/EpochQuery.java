@@ -1,17 +1,17 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.Term;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.SelectItem;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.SelectItem;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -88,7 +88,7 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
                     .anyMatch(
                             value -> value.names().anyMatch(name -> OF_SESSION.contains(name) || name.startsWith("@")));
             Set<String> values = select.items().stream()
-                    .flatMap(item -> StoredEpochs.sessionValues(item.value()).stream())
+                    .flatMap(item -> EpochAssignments.sessionValues(item.value()).stream())
                     .collect(Collectors.toSet());
             return session ? Optional.of(new EpochQuery(Kind.SESSION, values, Map.of())) : Optional.empty();
         }

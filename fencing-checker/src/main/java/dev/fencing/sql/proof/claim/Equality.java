@@ -1,12 +1,12 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.Scope;
-import dev.fencing.proof.Term;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.sql.syntax.BooleanExpression.Operator;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.syntax.clauses.BooleanExpression.Operator;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,4 +1,4 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;

@@ -1,8 +1,8 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.OperandParser;
-import dev.fencing.proof.Scope;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.proof.OperandParser;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.List;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.TableOptions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

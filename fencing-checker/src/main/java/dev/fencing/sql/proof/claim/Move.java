@@ -1,6 +1,6 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

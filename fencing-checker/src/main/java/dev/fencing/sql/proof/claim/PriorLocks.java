@@ -1,19 +1,19 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.EpochUse;
-import dev.fencing.proof.OperandParser;
-import dev.fencing.proof.Scope;
-import dev.fencing.proof.Term;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.SelectItem;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.TableName;
-import dev.fencing.write.TableReference;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sql.proof.OperandParser;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.SelectItem;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.TableReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * id FROM jobs WHERE status = 'NEW' FOR UPDATE)}, the lock ensures that the updated row still has the status
  * {@code NEW}. The locking query may be a subquery, a joined query or an earlier query of the same transaction.
  */
-final class LockedRows {
+final class PriorLocks {
 
     /**
      * Records that a value was read from a column of a locked row, as {@code v_id} is by {@code SELECT id INTO v_id
@@ -57,7 +57,7 @@ final class LockedRows {
     private boolean readsPast;
 
     /** @param required the {@code column = value} tests in the write's condition */
-    LockedRows(RowChange change, ClaimSetting setting, Optional<List<EpochUse>> uses, List<Equality> required) {
+    PriorLocks(RowChange change, ClaimSetting setting, Optional<List<EpochUse>> uses, List<Equality> required) {
         this.required = required;
         this.key = new JoinKey(change.table(), change.scope());
         this.table = change.table();
@@ -215,8 +215,8 @@ final class LockedRows {
                         .flatMap(BoundValue::read)
                         .stream())
                 .flatMap(value -> {
-                    LockedRows past =
-                            new LockedRows(change, ClaimSetting.of(value.bound()), Optional.empty(), List.of());
+                    PriorLocks past =
+                            new PriorLocks(change, ClaimSetting.of(value.bound()), Optional.empty(), List.of());
                     past.readsPast = true;
                     return past.result(value.query(), value.column()).stream();
                 })
@@ -317,7 +317,7 @@ final class LockedRows {
      * own parameters, so a test such as {@code epoch = ?} in it does not show that the write compares the epoch.
      */
     private Optional<Origin> selected(BoundValue.Selected value) {
-        return new LockedRows(change, ClaimSetting.of(value.bound()), Optional.empty(), List.of())
+        return new PriorLocks(change, ClaimSetting.of(value.bound()), Optional.empty(), List.of())
                 .result(value.query(), value.column());
     }
 

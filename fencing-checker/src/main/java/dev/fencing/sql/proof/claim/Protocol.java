@@ -1,7 +1,7 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.claim.JobStates.Phase;
-import dev.fencing.proof.claim.JobStates.Reached;
+import dev.fencing.sql.proof.claim.JobStates.Phase;
+import dev.fencing.sql.proof.claim.JobStates.Reached;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Optional;
 

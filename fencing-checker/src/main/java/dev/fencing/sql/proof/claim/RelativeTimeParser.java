@@ -1,14 +1,14 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.Scope;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.procedural.Variables;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -137,7 +137,7 @@ final class RelativeTimeParser {
         }
         Token token = value.get(0);
         String name = value.nameOf(token);
-        Variables variables = scope.epochNames().writeScope().variables();
+        RoutineVariables variables = scope.epochNames().writeScope().variables();
         if (token.kind() == TokenKind.STRING) {
             return name.equals("now") ? RelativeTime.of(RelativeTime.Base.DATABASE_CLOCK) : RelativeTime.UNKNOWN;
         }

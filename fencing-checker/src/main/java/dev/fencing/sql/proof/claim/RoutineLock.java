@@ -1,10 +1,10 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.Term;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.syntax.clauses.Select;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.procedural.Variables;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ public final class RoutineLocks {
     public RoutineLocks(Tokens code, boolean atomic) {
         this.code = code;
         this.atomic = atomic;
-        this.assignedOnce = Variables.assignedOnce(code);
+        this.assignedOnce = RoutineVariables.assignedOnce(code);
         this.firstLoop = code.find(0, "LOOP", "WHILE", "REPEAT");
         int last = code.size() - 1;
         while (last > firstLoop && !code.is(last, "LOOP") && !code.is(last, "WHILE") && !code.is(last, "REPEAT")) {
@@ -82,7 +82,7 @@ public final class RoutineLocks {
                 || (code.is(i, "EXCEPTION") && code.is(i + 1, "WHEN"));
     }
 
-    private Optional<RoutineLock> query(Tokens before, int start, Variables variables) {
+    private Optional<RoutineLock> query(Tokens before, int start, RoutineVariables variables) {
         int parenthesis = before.is(start - 1, "(") ? 1 : 0;
         int lead = start - 1 - parenthesis;
         boolean loop = before.is(lead, "IN") && before.is(lead - 2, "FOR");

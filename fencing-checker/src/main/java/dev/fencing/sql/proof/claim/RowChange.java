@@ -1,11 +1,11 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.OperandParser;
-import dev.fencing.proof.Scope;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.write.Assignment;
+import dev.fencing.sql.proof.OperandParser;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.writes.Assignment;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

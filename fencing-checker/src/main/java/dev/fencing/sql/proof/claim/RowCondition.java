@@ -1,18 +1,18 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.EpochBoundsInference;
-import dev.fencing.proof.EpochUse;
-import dev.fencing.proof.Scope;
-import dev.fencing.proof.Term;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.sql.syntax.BooleanExpression.Operator;
-import dev.fencing.sql.syntax.InPredicate;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.sql.syntax.TruthPredicate;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.proof.EpochBoundsInference;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.syntax.clauses.BooleanExpression.Operator;
+import dev.fencing.sql.syntax.clauses.InPredicate;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.clauses.TruthPredicate;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,7 +29,7 @@ final class RowCondition {
     private final ClaimTable table;
     private final Scope scope;
     private final RowChange change;
-    private final LockedRows locked;
+    private final PriorLocks locked;
     private final Function<Term, Optional<String>> columns;
     private final Optional<List<EpochUse>> uses;
     private final StatusTest status;
@@ -44,7 +44,7 @@ final class RowCondition {
     RowCondition(
             Scope scope,
             RowChange change,
-            LockedRows locked,
+            PriorLocks locked,
             Function<Term, Optional<String>> columns,
             Optional<List<EpochUse>> uses) {
         this.table = change.table();

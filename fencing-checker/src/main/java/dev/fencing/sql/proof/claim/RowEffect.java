@@ -1,8 +1,8 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.write.Assignment;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.writes.Assignment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

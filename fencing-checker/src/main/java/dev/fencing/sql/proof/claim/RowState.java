@@ -1,7 +1,7 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.RowLock;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.RowLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression.Operator;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.syntax.clauses.BooleanExpression.Operator;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,12 +1,12 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.Scope;
-import dev.fencing.proof.Term;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.CaseExpression;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.CaseExpression;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.ClaimTable;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.Reason;
-import dev.fencing.proof.Term;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.proof.TermParser;
 import java.util.Set;
 
 /** What a write stores in the ticket column of a claim table. */

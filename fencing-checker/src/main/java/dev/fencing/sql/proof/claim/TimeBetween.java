@@ -1,8 +1,8 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,16 +1,16 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
-import dev.fencing.proof.EpochBoundsInference;
-import dev.fencing.proof.EpochUse;
-import dev.fencing.proof.OperandParser;
-import dev.fencing.proof.Reason;
-import dev.fencing.proof.Scope;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
+import dev.fencing.sql.proof.EpochBoundsInference;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sql.proof.OperandParser;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class Transition {
     private final RowChange change;
     private final ClaimSetting setting;
     private final EpochChange epoch;
-    private final LockedRows locked;
+    private final PriorLocks locked;
     private final List<Tokens> condition;
     private final List<EpochUse> uses = new ArrayList<>();
     private final Predicate<RowState> admitted;
@@ -65,7 +65,7 @@ final class Transition {
         Scope scope = change.scope();
         List<Equality> required = Equality.in(condition, scope);
         this.condition = condition;
-        this.locked = new LockedRows(change, setting, Optional.of(uses), required);
+        this.locked = new PriorLocks(change, setting, Optional.of(uses), required);
         RowCondition conditions = locked.conditionsIn(scope);
         this.admitted = RowCondition.all(Stream.concat(
                                 condition.stream().map(conditions::where),

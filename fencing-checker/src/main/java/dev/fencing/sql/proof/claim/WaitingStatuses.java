@@ -1,4 +1,4 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
 import java.util.HashMap;
 import java.util.List;

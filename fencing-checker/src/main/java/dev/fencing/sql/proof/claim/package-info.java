@@ -3,6 +3,6 @@
  * compare the epoch.
  */
 @NullMarked
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
 import org.jspecify.annotations.NullMarked;

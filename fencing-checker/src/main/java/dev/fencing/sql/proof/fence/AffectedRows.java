@@ -1,10 +1,10 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
-import dev.fencing.proof.EpochBounds;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.proof.EpochBounds;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,15 +1,15 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
-import dev.fencing.proof.EpochBounds;
-import dev.fencing.proof.EpochBoundsInference;
-import dev.fencing.proof.Reason;
-import dev.fencing.proof.Scope;
-import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.CaseExpression;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.FencedTable;
-import dev.fencing.write.Assignment;
+import dev.fencing.sql.proof.EpochBounds;
+import dev.fencing.sql.proof.EpochBoundsInference;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.proof.TermParser;
+import dev.fencing.sql.syntax.clauses.CaseExpression;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.writes.Assignment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,15 +1,15 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
-import dev.fencing.proof.EpochBounds;
-import dev.fencing.proof.EpochBoundsInference;
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.Reason;
-import dev.fencing.proof.Scope;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.TableReference;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.EpochBounds;
+import dev.fencing.sql.proof.EpochBoundsInference;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.TableReference;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 
 /** Proves that a write is fenced: it changes only rows with an older epoch, and stores the claim's epoch in them. */

@@ -1,14 +1,14 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
-import dev.fencing.proof.Term;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.Term;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

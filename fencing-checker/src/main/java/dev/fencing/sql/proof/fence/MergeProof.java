@@ -1,16 +1,16 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
-import dev.fencing.proof.EpochBounds;
-import dev.fencing.proof.EpochBoundsInference;
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.Reason;
-import dev.fencing.proof.Scope;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.write.Write;
+import dev.fencing.sql.proof.EpochBounds;
+import dev.fencing.sql.proof.EpochBoundsInference;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.proof.Scope;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
-import dev.fencing.proof.EpochBounds;
-import dev.fencing.proof.EpochBounds.Bound;
-import dev.fencing.proof.EpochUse;
-import dev.fencing.proof.Reason;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.FencedTable.Comparison;
-import dev.fencing.table.Wording;
+import dev.fencing.sql.proof.EpochBounds;
+import dev.fencing.sql.proof.EpochBounds.Bound;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.FencedTable.Comparison;
+import dev.fencing.sql.tables.Wording;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

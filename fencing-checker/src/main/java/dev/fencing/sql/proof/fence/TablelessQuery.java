@@ -1,12 +1,12 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.FromClause;
-import dev.fencing.sql.syntax.ObjectName;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.write.TableReference;
+import dev.fencing.sql.syntax.clauses.FromClause;
+import dev.fencing.sql.syntax.clauses.ObjectName;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.writes.TableReference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
-import dev.fencing.proof.EpochUse;
-import dev.fencing.proof.Reason;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sql.proof.Reason;
 import java.util.List;
 
 /** Whether a write to a fenced table is fenced, and if not, what is missing. */

@@ -1,6 +1,6 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
-import dev.fencing.proof.EpochUse;
+import dev.fencing.sql.proof.EpochUse;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -3,6 +3,6 @@
  * it checks in the claim table that its claim is still current.
  */
 @NullMarked
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
 import org.jspecify.annotations.NullMarked;

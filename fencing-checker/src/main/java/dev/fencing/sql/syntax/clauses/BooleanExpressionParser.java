@@ -1,9 +1,9 @@
-package dev.fencing.sql.syntax;
+package dev.fencing.sql.syntax.clauses;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression.Operator;
+import dev.fencing.sql.syntax.clauses.BooleanExpression.Operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.fencing.sql.syntax;
+package dev.fencing.sql.syntax.clauses;
 
 import dev.fencing.sql.Tokens;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
-package dev.fencing.sql.syntax;
+package dev.fencing.sql.syntax.clauses;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.Verbs;
-import dev.fencing.sql.syntax.TableSource.Kind;
+import dev.fencing.sql.syntax.clauses.TableSource.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

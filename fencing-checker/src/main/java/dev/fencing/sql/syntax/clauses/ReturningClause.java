@@ -1,4 +1,4 @@
-package dev.fencing.sql.syntax;
+package dev.fencing.sql.syntax.clauses;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.sql.syntax;
+package dev.fencing.sql.syntax.clauses;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
@@ -6,7 +6,7 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.TokenList;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.Verbs;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class TokenCursor {
         TokenList list = TokenList.of(tokens);
         return list.attachment() instanceof ParseCache cache
                 ? new TokenCursor(tokens, list, cache)
-                : of(tokens, Dialects.named("auto"));
+                : of(tokens, DialectNames.named("auto"));
     }
 
     public static TokenCursor of(Tokens tokens, Dialect dialect) {

@@ -7,6 +7,6 @@
  * its matched brackets and its parsed queries and conditions.
  */
 @NullMarked
-package dev.fencing.sql.syntax;
+package dev.fencing.sql.syntax.clauses;
 
 import org.jspecify.annotations.NullMarked;

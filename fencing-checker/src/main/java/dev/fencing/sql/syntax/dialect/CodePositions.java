@@ -1,8 +1,8 @@
-package dev.fencing.sql.dialect;
+package dev.fencing.sql.syntax.dialect;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.lex.Scanner;
+import dev.fencing.sql.syntax.lex.Scanner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +18,8 @@ final class CodePositions {
 
     CodePositions(String text) {
         this.text = text;
-        this.standard = new Cursor(Dialects.named("postgresql"));
-        this.mysql = new Cursor(Dialects.named("mysql"));
+        this.standard = new Cursor(DialectNames.named("postgresql"));
+        this.mysql = new Cursor(DialectNames.named("mysql"));
     }
 
     boolean isCode(int at) {

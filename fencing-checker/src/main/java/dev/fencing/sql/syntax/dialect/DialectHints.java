@@ -1,4 +1,4 @@
-package dev.fencing.sql.dialect;
+package dev.fencing.sql.syntax.dialect;
 
 import dev.fencing.sql.Dialect;
 import java.util.List;
@@ -103,7 +103,7 @@ public final class DialectHints {
     public static Dialect stored(String text) {
         String prefix = prefix(text);
         Set<String> found = STORED.dialectsIn(prefix, null);
-        return Dialects.named(only(found.isEmpty() ? WEAK_HINTS.dialectsIn(prefix, null) : found));
+        return DialectNames.named(only(found.isEmpty() ? WEAK_HINTS.dialectsIn(prefix, null) : found));
     }
 
     private static Set<String> inCode(HintSearch hints, String text) {

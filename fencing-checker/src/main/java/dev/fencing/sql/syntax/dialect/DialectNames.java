@@ -1,15 +1,15 @@
-package dev.fencing.sql.dialect;
+package dev.fencing.sql.syntax.dialect;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import java.util.List;
 
 /** Looks up the supported dialects by the names used in options. */
-public final class Dialects {
+public final class DialectNames {
 
     private static final List<Dialect> ALL = List.of(SupportedDialect.values());
 
-    private Dialects() {}
+    private DialectNames() {}
 
     /** Returns the names of all dialects. */
     public static List<String> ids() {

@@ -1,4 +1,4 @@
-package dev.fencing.sql.dialect;
+package dev.fencing.sql.syntax.dialect;
 
 import java.util.List;
 import java.util.Map;

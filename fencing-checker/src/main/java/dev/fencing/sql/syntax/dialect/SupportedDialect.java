@@ -1,4 +1,4 @@
-package dev.fencing.sql.dialect;
+package dev.fencing.sql.syntax.dialect;
 
 import dev.fencing.sql.Dialect;
 import java.util.Locale;

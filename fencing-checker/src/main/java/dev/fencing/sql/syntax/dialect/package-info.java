@@ -1,5 +1,5 @@
 /** The syntax and behaviour of each database. */
 @NullMarked
-package dev.fencing.sql.dialect;
+package dev.fencing.sql.syntax.dialect;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.fencing.sql.lex;
+package dev.fencing.sql.syntax.lex;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package dev.fencing.sql.lex;
+package dev.fencing.sql.syntax.lex;
 
 /** Scans tokens that start with a digit: numbers, and names such as MySQL's {@code 2fa_code}. */
 final class Numbers {

@@ -1,4 +1,4 @@
-package dev.fencing.sql.lex;
+package dev.fencing.sql.syntax.lex;
 
 /** Finds the end of an operator or punctuation mark. */
 final class Operators {

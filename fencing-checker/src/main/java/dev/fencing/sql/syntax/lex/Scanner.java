@@ -1,4 +1,4 @@
-package dev.fencing.sql.lex;
+package dev.fencing.sql.syntax.lex;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;

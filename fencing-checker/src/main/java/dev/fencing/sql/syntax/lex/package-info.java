@@ -1,5 +1,5 @@
 /** Turns characters into tokens. */
 @NullMarked
-package dev.fencing.sql.lex;
+package dev.fencing.sql.syntax.lex;
 
 import org.jspecify.annotations.NullMarked;

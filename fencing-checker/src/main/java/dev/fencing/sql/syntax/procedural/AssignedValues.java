@@ -1,4 +1,4 @@
-package dev.fencing.sql.procedural;
+package dev.fencing.sql.syntax.procedural;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.TokenKind;
@@ -33,12 +33,12 @@ public final class AssignedValues {
     private static final int MAX_APPENDS = Limit.DYNAMIC_APPENDS.value();
 
     private final Map<String, NavigableMap<Integer, Value>> byName;
-    private final Branches branches;
+    private final RoutineBranches branches;
     private final List<Tokens> expressions;
     private final Map<String, List<Tokens>> assigned = new HashMap<>();
     private final Map<String, List<Tokens>> appended = new HashMap<>();
 
-    AssignedValues(List<Value> values, Branches branches) {
+    AssignedValues(List<Value> values, RoutineBranches branches) {
         Map<String, NavigableMap<Integer, Value>> sorted = new HashMap<>();
         values.forEach(value ->
                 sorted.computeIfAbsent(value.name(), name -> new TreeMap<>()).put(value.at(), value));

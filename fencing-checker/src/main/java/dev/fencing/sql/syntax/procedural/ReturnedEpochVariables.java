@@ -1,9 +1,9 @@
-package dev.fencing.sql.procedural;
+package dev.fencing.sql.syntax.procedural;
 
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.syntax.ReturningClause;
-import dev.fencing.sql.syntax.SelectItem;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.ReturningClause;
+import dev.fencing.sql.syntax.clauses.SelectItem;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
-package dev.fencing.sql.procedural;
+package dev.fencing.sql.syntax.procedural;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.NavigableMap;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Records where procedural code branches, loops or starts a routine, and so does not run from top to bottom. */
-public final class Branches {
+public final class RoutineBranches {
 
     /**
      * Keywords that interrupt top-to-bottom execution. The statements after such a keyword may be skipped (ELSE), or
@@ -65,7 +65,7 @@ public final class Branches {
      */
     private int endOfCase = -1;
 
-    Branches(TokenCursor code) {
+    RoutineBranches(TokenCursor code) {
         this.code = code;
     }
 

@@ -1,9 +1,9 @@
-package dev.fencing.sql.procedural;
+package dev.fencing.sql.syntax.procedural;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.Set;
  * @param counters for each variable that receives an incremented column, as in {@code SET epoch = epoch + 1 RETURNING
  *     epoch INTO v}, the name of the column's table
  */
-public record Variables(
+public record RoutineVariables(
         Set<String> epochs,
         Set<String> others,
         Set<String> overwritten,
@@ -33,9 +33,9 @@ public record Variables(
         Map<String, Tokens> values,
         Map<String, String> counters) {
 
-    public static final Variables NONE = new Variables(Set.of(), Set.of(), Set.of());
+    public static final RoutineVariables NONE = new RoutineVariables(Set.of(), Set.of(), Set.of());
 
-    public Variables {
+    public RoutineVariables {
         epochs = Set.copyOf(epochs);
         others = Set.copyOf(others);
         overwritten = Set.copyOf(overwritten);
@@ -45,7 +45,7 @@ public record Variables(
     }
 
     /** Creates an instance with empty {@code bound}, {@code values} and {@code counters} maps. */
-    public Variables(Set<String> epochs, Set<String> others, Set<String> overwritten) {
+    public RoutineVariables(Set<String> epochs, Set<String> others, Set<String> overwritten) {
         this(epochs, others, overwritten, Map.of(), Map.of(), Map.of());
     }
 
@@ -56,12 +56,12 @@ public record Variables(
      * @param bound maps each parameter that holds an epoch to that epoch's name in the executing code
      * @param others the parameters that hold no epoch
      */
-    public static Variables bound(Map<String, String> bound, Set<String> others) {
-        return new Variables(Set.of(), others, Set.of(), bound, Map.of(), Map.of());
+    public static RoutineVariables bound(Map<String, String> bound, Set<String> others) {
+        return new RoutineVariables(Set.of(), others, Set.of(), bound, Map.of(), Map.of());
     }
 
     /** Classifies the variables of a routine or block that has the given parameters. */
-    public static Variables in(Tokens code, Set<String> parameters) {
+    public static RoutineVariables in(Tokens code, Set<String> parameters) {
         return VariableParser.parse(code, parameters, true).variables();
     }
 
@@ -71,7 +71,7 @@ public record Variables(
     }
 
     /** Classifies the variables of a batch, where every variable has the form {@code @name}. */
-    public static Variables inBatch(Tokens batch) {
+    public static RoutineVariables inBatch(Tokens batch) {
         return VariableParser.parse(batch, Set.of(), false).variables();
     }
 
@@ -93,7 +93,7 @@ public record Variables(
      * Returns these variables combined with those of a nested scope. A variable of the nested scope hides an outer
      * variable of the same name.
      */
-    public Variables and(Variables inner) {
+    public RoutineVariables and(RoutineVariables inner) {
         Set<String> allOthers = new HashSet<>(others);
         allOthers.removeAll(inner.epochs);
         allOthers.addAll(inner.others);
@@ -112,14 +112,14 @@ public record Variables(
         allCounters.keySet().removeAll(inner.epochs);
         allCounters.keySet().removeAll(inner.others);
         allCounters.putAll(inner.counters);
-        return new Variables(allEpochs, allOthers, allOverwritten, allBound, allValues, allCounters);
+        return new RoutineVariables(allEpochs, allOthers, allOverwritten, allBound, allValues, allCounters);
     }
 
     /**
      * Returns a copy in which a variable also counts as an epoch if a claim on one of the given claim tables assigned
      * it, as in {@code UPDATE jobs SET epoch = epoch + 1 … RETURNING epoch INTO v}.
      */
-    public Variables claiming(Set<String> tables) {
+    public RoutineVariables claiming(Set<String> tables) {
         Set<String> claimed = new HashSet<>();
         counters.forEach((name, table) -> {
             if (tables.contains(table)) {
@@ -133,7 +133,7 @@ public record Variables(
         allEpochs.addAll(claimed);
         Set<String> allOthers = new HashSet<>(others);
         allOthers.removeAll(claimed);
-        return new Variables(allEpochs, allOthers, overwritten, bound, values, counters);
+        return new RoutineVariables(allEpochs, allOthers, overwritten, bound, values, counters);
     }
 
     /** Returns the expression that the variable holds, if it is known. */

@@ -1,10 +1,10 @@
-package dev.fencing.sql.procedural;
+package dev.fencing.sql.syntax.procedural;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.SelectItem;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.SelectItem;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
-package dev.fencing.sql.procedural;
+package dev.fencing.sql.syntax.procedural;
 
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.Set;
 
 /** Finds where an assigned value ends in procedural code, whose statements need not end with a semicolon. */

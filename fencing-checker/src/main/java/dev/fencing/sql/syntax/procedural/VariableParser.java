@@ -1,11 +1,11 @@
-package dev.fencing.sql.procedural;
+package dev.fencing.sql.syntax.procedural;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ final class VariableParser {
     private boolean sets;
     private boolean updates;
     private final SelectInto selected;
-    private final Branches branches;
+    private final RoutineBranches branches;
 
     private VariableParser(TokenCursor code, Set<String> parameters, boolean bareNames) {
         this.tokens = code.tokens();
@@ -42,7 +42,7 @@ final class VariableParser {
         this.parameters = parameters;
         this.bareNames = bareNames;
         this.selected = new SelectInto(code);
-        this.branches = new Branches(code);
+        this.branches = new RoutineBranches(code);
     }
 
     /**
@@ -74,7 +74,7 @@ final class VariableParser {
     }
 
     /** Classifies the variables and parameters by whether they may hold the epoch that the caller passed in. */
-    Variables variables() {
+    RoutineVariables variables() {
         Set<String> epochs = new HashSet<>(parameters);
         epochs.removeAll(assigned.keySet());
         Set<String> others = new HashSet<>(declared);
@@ -89,7 +89,7 @@ final class VariableParser {
         overwritten.retainAll(assigned.keySet());
         Map<String, String> counters = new HashMap<>(ReturnedEpochVariables.in(code));
         counters.keySet().removeIf(name -> parameters.contains(name) || assigned.getOrDefault(name, 1) > 1);
-        return new Variables(epochs, others, overwritten, Map.of(), singleValues(others), counters);
+        return new RoutineVariables(epochs, others, overwritten, Map.of(), singleValues(others), counters);
     }
 
     /** Returns the assigned expression of each variable in {@code names} that is assigned exactly once. */
@@ -282,7 +282,7 @@ final class VariableParser {
                 assigned.merge(name(variable), 1, Integer::sum);
                 Optional<Tokens> value = row.value(target);
                 if (value.isPresent()
-                        && Variables.singleToken(value.get())
+                        && RoutineVariables.singleToken(value.get())
                                 .filter(this::isEpoch)
                                 .isPresent()) {
                     fromEpoch.add(name(variable));
@@ -336,7 +336,9 @@ final class VariableParser {
     }
 
     private boolean isEpoch(int from, int to) {
-        return Variables.singleToken(code.part(from, to)).filter(this::isEpoch).isPresent();
+        return RoutineVariables.singleToken(code.part(from, to))
+                .filter(this::isEpoch)
+                .isPresent();
     }
 
     private boolean isEpoch(Token only) {

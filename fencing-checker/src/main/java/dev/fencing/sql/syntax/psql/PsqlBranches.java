@@ -1,6 +1,6 @@
-package dev.fencing.sql.psql;
+package dev.fencing.sql.syntax.psql;
 
-import dev.fencing.sql.psql.PsqlValues.Value;
+import dev.fencing.sql.syntax.psql.PsqlValues.Value;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
-package dev.fencing.sql.psql;
+package dev.fencing.sql.syntax.psql;
 
-import dev.fencing.sql.lex.Characters;
+import dev.fencing.sql.syntax.lex.Characters;
 import java.util.ArrayList;
 import java.util.List;
 

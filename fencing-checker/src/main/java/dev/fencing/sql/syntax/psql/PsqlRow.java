@@ -1,13 +1,13 @@
-package dev.fencing.sql.psql;
+package dev.fencing.sql.syntax.psql;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.procedural.Variables;
-import dev.fencing.sql.syntax.ReturningClause;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.SelectItem;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.ReturningClause;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.SelectItem;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +31,7 @@ record PsqlRow(Map<String, Boolean> columns, boolean hasStar) {
      * which need not be the caller's epoch.
      */
     static PsqlRow of(Tokens statement) {
-        TokenCursor code = TokenCursor.of(statement, Dialects.named("postgresql"));
+        TokenCursor code = TokenCursor.of(statement, DialectNames.named("postgresql"));
         Set<String> incremented = incrementedColumns(code);
         Map<String, Boolean> columns = new HashMap<>();
         boolean hasStar = false;
@@ -42,7 +42,7 @@ record PsqlRow(Map<String, Boolean> columns, boolean hasStar) {
                     returning.map(clause -> clause.isOfNewRow(item)).orElse(true);
             boolean isEpoch =
                     (isNewValue && item.column().filter(incremented::contains).isPresent())
-                            || Variables.singleToken(item.value())
+                            || RoutineVariables.singleToken(item.value())
                                     .filter(only -> only.kind() == TokenKind.PARAMETER)
                                     .isPresent();
             if (!item.isStar()) {

@@ -1,7 +1,7 @@
-package dev.fencing.sql.psql;
+package dev.fencing.sql.syntax.psql;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.psql.PsqlCommands.Command;
+import dev.fencing.sql.syntax.psql.PsqlCommands.Command;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.fencing.sql.psql;
+package dev.fencing.sql.syntax.psql;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
@@ -6,12 +6,12 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.psql.PsqlValues.Value;
-import dev.fencing.sql.script.RowChunks;
-import dev.fencing.sql.script.Split;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.psql.PsqlValues.Value;
+import dev.fencing.sql.syntax.script.RowChunks;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.syntax.script.Split;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,7 +61,7 @@ public final class PsqlVariables {
     public static Filled fillIn(SqlText script, Dialect dialect) {
         boolean psql = dialect.clientCommands() == Dialect.ClientCommands.PSQL
                 || dialect.clientCommands() == Dialect.ClientCommands.ANY;
-        Split split = Statements.read(script, dialect);
+        Split split = ScriptStatements.read(script, dialect);
         return psql && PsqlCommands.areIn(script.text())
                 ? new PsqlVariables(script).filledIn(split, dialect)
                 : new Filled(script, split, Collections.emptyNavigableMap());
@@ -71,7 +71,7 @@ public final class PsqlVariables {
         Tokens before = Tokens.none(script);
         int from = 0;
         int colon = text.indexOf(':');
-        for (Statement statement : split.statements()) {
+        for (ScriptStatement statement : split.statements()) {
             Tokens next = statement.tokens();
             run(before, from, next.start());
             if (colon >= 0 && colon < next.start()) {
@@ -88,10 +88,10 @@ public final class PsqlVariables {
         }
         // A value may contain semicolons, so the result is split again.
         SqlText result = substituted.append(script.slice(copied, text.length())).build();
-        return new Filled(result, Statements.read(result, dialect), unfilled);
+        return new Filled(result, ScriptStatements.read(result, dialect), unfilled);
     }
 
-    private void fillStatement(Statement statement, Dialect dialect) {
+    private void fillStatement(ScriptStatement statement, Dialect dialect) {
         // RowChunks divides a long INSERT into several statements that repeat its beginning and end. Collect the
         // substitutions by offset first, so that each is applied once and in order.
         Map<Integer, Substitution> found = new TreeMap<>();

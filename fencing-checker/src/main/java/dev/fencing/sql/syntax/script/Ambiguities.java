@@ -1,7 +1,7 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.lex.Scanner;
+import dev.fencing.sql.syntax.lex.Scanner;
 import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,7 +14,7 @@ final class Ambiguities {
     private final String text;
     private final Dialect dialect;
     private final BitSet offsets = new BitSet();
-    private Fit fit = Fit.GOOD;
+    private DialectFit fit = DialectFit.GOOD;
     private int previousEnd;
     private boolean expectsName;
     private boolean afterFrom;
@@ -24,12 +24,12 @@ final class Ambiguities {
         this.dialect = dialect;
     }
 
-    Split toSplit(List<Statement> statements) {
+    Split toSplit(List<ScriptStatement> statements) {
         return new Split(statements, fit, offsets);
     }
 
     boolean isRejected() {
-        return fit == Fit.REJECTED;
+        return fit == DialectFit.REJECTED;
     }
 
     /** Notes a client command, its data or a setting, which other databases do not have. */
@@ -48,7 +48,7 @@ final class Ambiguities {
         switch (at.kind) {
             case STRING, QUOTED_NAME -> quoted(at);
             case SYMBOL -> symbol(at);
-            case UNTERMINATED -> note(at.start, Fit.REJECTED);
+            case UNTERMINATED -> note(at.start, DialectFit.REJECTED);
             case WORD -> {
                 if (at.firstCharacter() == '#') {
                     offsets.set(at.start);
@@ -77,10 +77,10 @@ final class Ambiguities {
                 }
                 inBlock = false;
             } else if (c == '#' && isParameter(i)) {
-                note(i, Fit.REJECTED);
+                note(i, DialectFit.REJECTED);
             } else if (c == '#' && next == '>') {
                 // This is more likely PostgreSQL's JSON operator than a comment.
-                note(i, Fit.DOUBTFUL);
+                note(i, DialectFit.DOUBTFUL);
             } else if (c == '#' || (c == '-' && next == '-' && charAt(i + 2) > ' ' && charAt(i + 2) != '-')) {
                 offsets.set(i);
             }
@@ -98,10 +98,10 @@ final class Ambiguities {
     private void quoted(Scanner at) {
         char first = at.firstCharacter();
         if (first == '"' && expectsName && dialect.doubleQuotesAreStrings()) {
-            note(at.start, Fit.REJECTED);
+            note(at.start, DialectFit.REJECTED);
         } else if (Character.isLetter(charAt(at.end))) {
             // The quote has probably ended too early, as in 'it\'s' without escapes.
-            note(at.start, Fit.DOUBTFUL);
+            note(at.start, DialectFit.DOUBTFUL);
         } else if (first == '$' || first == '[' || hasEscapedQuote(at)) {
             offsets.set(at.start);
         }
@@ -129,15 +129,15 @@ final class Ambiguities {
                         || afterFrom
                         || charAt(Math.max(0, at.start - 1)) == '.');
         if (c == '`' || isForeignBracket || (c == '\\' && (next == '\'' || next == '"'))) {
-            note(at.start, Fit.REJECTED);
+            note(at.start, DialectFit.REJECTED);
         } else if (at.isSymbol('#') || ((c == '/' || c == '*') && next == '/')) {
-            note(at.start, Fit.DOUBTFUL);
+            note(at.start, DialectFit.DOUBTFUL);
         } else if (c == '#' || (c == '-' && next == '-')) {
             offsets.set(at.start);
         }
     }
 
-    private void note(int offset, Fit found) {
+    private void note(int offset, DialectFit found) {
         offsets.set(offset);
         fit = found.compareTo(fit) > 0 ? found : fit;
     }

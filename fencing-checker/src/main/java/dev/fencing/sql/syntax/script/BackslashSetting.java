@@ -1,4 +1,4 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Reading;
 import java.util.Locale;

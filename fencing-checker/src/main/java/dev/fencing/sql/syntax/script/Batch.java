@@ -1,13 +1,13 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.procedural.AssignedValues;
-import dev.fencing.sql.procedural.Variables;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.procedural.AssignedValues;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,12 +25,12 @@ public final class Batch {
     private static final String INSERT = "INSERT";
 
     private final SqlText text;
-    private final List<Statement> statements;
+    private final List<ScriptStatement> statements;
     private final AtomicLong parsedLength = new AtomicLong();
-    private volatile @Nullable Variables variables;
+    private volatile @Nullable RoutineVariables variables;
     private volatile @Nullable AssignedValues values;
 
-    Batch(SqlText text, List<Statement> statements) {
+    Batch(SqlText text, List<ScriptStatement> statements) {
         this.text = text;
         this.statements = statements;
     }
@@ -57,10 +57,10 @@ public final class Batch {
     }
 
     /** Returns the batch's variables, which are parsed on first use. */
-    public Variables variables() {
-        Variables known = variables;
+    public RoutineVariables variables() {
+        RoutineVariables known = variables;
         if (known == null) {
-            known = Variables.inBatch(tokens());
+            known = RoutineVariables.inBatch(tokens());
             variables = known;
         }
         return known;
@@ -70,7 +70,7 @@ public final class Batch {
     public AssignedValues values() {
         AssignedValues known = values;
         if (known == null) {
-            known = Variables.valuesInBatch(tokens());
+            known = RoutineVariables.valuesInBatch(tokens());
             values = known;
         }
         return known;
@@ -80,7 +80,7 @@ public final class Batch {
     private Tokens tokens() {
         List<Token> all = new ArrayList<>();
         boolean inserted = false;
-        for (Statement each : statements) {
+        for (ScriptStatement each : statements) {
             Tokens statement = each.tokens();
             int start = statement.start();
             if (!each.dataOnly() && Lexer.exceeded(statement).isEmpty()) {

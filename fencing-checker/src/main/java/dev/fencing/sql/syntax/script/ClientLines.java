@@ -1,10 +1,10 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.lex.Characters;
-import dev.fencing.sql.lex.Scanner;
+import dev.fencing.sql.syntax.lex.Characters;
+import dev.fencing.sql.syntax.lex.Scanner;
 import java.util.Locale;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 /** How well a text suits the dialect in which it was split, from best to worst. */
-public enum Fit {
+public enum DialectFit {
     GOOD,
     /** It may be valid, but looks misread, as when a letter directly follows a string. */
     DOUBTFUL,

@@ -1,8 +1,8 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.lex.Scanner;
+import dev.fencing.sql.syntax.lex.Scanner;
 
 /**
  * Finds writes that follow another statement without a semicolon, as SQL Server allows.

@@ -1,8 +1,8 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.lex.Scanner;
-import dev.fencing.sql.procedural.Branches;
+import dev.fencing.sql.syntax.lex.Scanner;
+import dev.fencing.sql.syntax.procedural.RoutineBranches;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -20,7 +20,7 @@ final class PlainDmlDetector {
      * or use {@code LAST_INSERT_ID}. They are grouped by length for a quick lookup.
      */
     private static final Map<Integer, List<String>> EFFECTS = Stream.concat(
-                    Branches.BRANCHES.stream(),
+                    RoutineBranches.BRANCHES.stream(),
                     Stream.of(
                             "IF", "DECLARE", "CREATE", "ALTER", "DROP", "EXEC", "EXECUTE", "PREPARE", "LAST_INSERT_ID"))
             .collect(Collectors.groupingBy(String::length));

@@ -1,10 +1,10 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.lex.Scanner;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.lex.Scanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,7 +25,7 @@ public final class RowChunks {
      * Passes each chunk to the action. A statement that is short, or is not an {@code INSERT … VALUES}, is passed
      * whole.
      */
-    public static void forEach(Statement statement, Dialect ofScript, Consumer<Statement> action) {
+    public static void forEach(ScriptStatement statement, Dialect ofScript, Consumer<ScriptStatement> action) {
         Tokens whole = statement.tokens();
         Dialect dialect = Lexer.dialectOf(whole, ofScript);
         List<Integer> cuts = whole.end() - whole.start() > 2 * CHUNK_LENGTH ? cuts(whole, dialect) : List.of();
@@ -40,7 +40,7 @@ public final class RowChunks {
             List<Token> chunk = new ArrayList<>(head);
             chunk.addAll(Lexer.list(text, cuts.get(i - 1), cuts.get(i), dialect));
             chunk.addAll(tail);
-            action.accept(new Statement(
+            action.accept(new ScriptStatement(
                     new Tokens(whole.text(), chunk),
                     statement.dataOnly(),
                     statement.copyData(),

@@ -1,4 +1,4 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Tokens;
 
@@ -11,4 +11,4 @@ import dev.fencing.sql.Tokens;
  * @param rowsRun whether psql executes the values of the statement's result as SQL, because {@code \gexec} follows it
  * @param batch the statements that it shares its variables with
  */
-public record Statement(Tokens tokens, boolean dataOnly, boolean copyData, boolean rowsRun, Batch batch) {}
+public record ScriptStatement(Tokens tokens, boolean dataOnly, boolean copyData, boolean rowsRun, Batch batch) {}

@@ -1,4 +1,4 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 
 /** Splits a script into statements. */
-public final class Statements {
+public final class ScriptStatements {
 
-    private Statements() {}
+    private ScriptStatements() {}
 
     /**
      * Returns the statements of a script in order. Commands of the command-line client are left out, except those that
@@ -17,7 +17,7 @@ public final class Statements {
      * <p>A routine body belongs to the statement that creates it. If it is unclear whether a statement ends at some
      * point, the text is not split there.
      */
-    public static List<Statement> split(SqlText text, Dialect dialect) {
+    public static List<ScriptStatement> split(SqlText text, Dialect dialect) {
         return read(text, dialect).statements();
     }
 

@@ -1,4 +1,4 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import java.util.BitSet;
 import java.util.List;
@@ -8,4 +8,4 @@ import java.util.List;
  *
  * @param ambiguous the offsets of the quotes, comments and commands that another database may read differently
  */
-public record Split(List<Statement> statements, Fit fit, BitSet ambiguous) {}
+public record Split(List<ScriptStatement> statements, DialectFit fit, BitSet ambiguous) {}

@@ -1,9 +1,9 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.lex.Scanner;
+import dev.fencing.sql.syntax.lex.Scanner;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 

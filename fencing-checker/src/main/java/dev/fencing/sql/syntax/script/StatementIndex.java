@@ -1,8 +1,8 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.syntax.lex.Lexer;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -14,9 +14,9 @@ import java.util.TreeMap;
 
 /**
  * The statements of a script, stored as start and end offsets in about eight bytes each. Every access returns a new
- * {@link Statement}, so its tokens stay in memory only as long as the caller keeps it.
+ * {@link ScriptStatement}, so its tokens stay in memory only as long as the caller keeps it.
  */
-final class StatementIndex extends AbstractList<Statement> implements RandomAccess {
+final class StatementIndex extends AbstractList<ScriptStatement> implements RandomAccess {
 
     private final SqlText text;
 
@@ -75,10 +75,10 @@ final class StatementIndex extends AbstractList<Statement> implements RandomAcce
     }
 
     @Override
-    public Statement get(int index) {
+    public ScriptStatement get(int index) {
         Objects.checkIndex(index, size);
         Map.Entry<Integer, Batch> batch = batches.floorEntry(index);
-        return new Statement(
+        return new ScriptStatement(
                 Lexer.lazily(
                         text,
                         bounds[2 * index],

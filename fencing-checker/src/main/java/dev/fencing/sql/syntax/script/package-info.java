@@ -1,5 +1,5 @@
 /** Splits a script into statements and batches. */
 @NullMarked
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.Optional;
 
 /**
@@ -10,13 +10,13 @@ import java.util.Optional;
  * <p>PostgreSQL's ATTACH and DETACH and MariaDB's CONVERT PARTITION and CONVERT TABLE are not writes. The rows stay in
  * their table, which only becomes or stops being a partition.
  */
-record AlterTableWriteParser(BulkWriteParser statement, TokenCursor code, int end, TableNames.Found table) {
+record AlterTableWriteParser(BulkWriteParser statement, TokenCursor code, int end, TargetNameParser.Found table) {
 
     /** Adds the writes of the ALTER TABLE at {@code verb}. {@code kind} is the index of the keyword TABLE. */
     static void parse(ParseContext context, int verb, int kind, int end) {
         TokenCursor code = context.code();
         int name = code.is(kind + 1, "IF") ? kind + 3 : kind + 1;
-        Optional<TableNames.Found> table = TableNames.at(code, name);
+        Optional<TargetNameParser.Found> table = TargetNameParser.at(code, name);
         if (table.isEmpty()) {
             return;
         }
@@ -60,6 +60,6 @@ record AlterTableWriteParser(BulkWriteParser statement, TokenCursor code, int en
         }
         int name = code.is(keyword + 1, "TABLE") ? keyword + 2 : keyword + 1;
         statement.addNeverFenced(table, kind);
-        TableNames.at(code, name).ifPresent(other -> statement.addNeverFenced(other, kind));
+        TargetNameParser.at(code, name).ifPresent(other -> statement.addNeverFenced(other, kind));
     }
 }

@@ -1,12 +1,12 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Assignment;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Assignment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

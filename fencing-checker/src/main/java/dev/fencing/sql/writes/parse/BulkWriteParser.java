@@ -1,14 +1,14 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +23,7 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
         boolean found = false;
         while (at < end) {
             at += code.is(at, "ONLY") ? 1 : 0;
-            Optional<TableNames.Found> table = TableNames.at(code, at);
+            Optional<TargetNameParser.Found> table = TargetNameParser.at(code, at);
             if (table.isEmpty()
                     || (code.closing(table.get().end()) > 0
                             && !code.is(table.get().end() - 1, "WITH"))) {
@@ -74,7 +74,7 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
             ShellCommandParser.parse(context, code.part(program + 1, program + 2));
         }
         int at = code.is(verb + 1, "BINARY") ? verb + 2 : verb + 1;
-        Optional<TableNames.Found> table = TableNames.at(code, at);
+        Optional<TargetNameParser.Found> table = TargetNameParser.at(code, at);
         if (table.isEmpty()) {
             return false;
         }
@@ -95,22 +95,24 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
         if (into < 0) {
             return false;
         }
-        Optional<TableNames.Found> table = TableNames.at(code, code.is(into + 1, "TABLE") ? into + 2 : into + 1);
+        Optional<TargetNameParser.Found> table =
+                TargetNameParser.at(code, code.is(into + 1, "TABLE") ? into + 2 : into + 1);
         table.ifPresent(t -> addNeverFenced(t, code.is(verb + 1, "XML") ? "LOAD XML" : "LOAD DATA"));
         return table.isPresent();
     }
 
     /** Parses SQL Server's {@code BULK INSERT t FROM …}. */
     boolean bulkInsert() {
-        Optional<TableNames.Found> table =
-                code.is(verb + 1, "INSERT") ? TableNames.at(code, verb + 2) : Optional.empty();
+        Optional<TargetNameParser.Found> table =
+                code.is(verb + 1, "INSERT") ? TargetNameParser.at(code, verb + 2) : Optional.empty();
         table.ifPresent(t -> addNeverFenced(t, "BULK INSERT"));
         return table.isPresent();
     }
 
     /** Parses {@code INSERT BULK t (sku varchar(40), …)}, which SQL Server clients send to start a bulk load. */
     boolean insertBulk() {
-        Optional<TableNames.Found> table = code.is(verb + 1, "BULK") ? TableNames.at(code, verb + 2) : Optional.empty();
+        Optional<TargetNameParser.Found> table =
+                code.is(verb + 1, "BULK") ? TargetNameParser.at(code, verb + 2) : Optional.empty();
         boolean isBulkLoad = table.isPresent() && code.closing(table.get().end()) > 0;
         if (isBulkLoad) {
             addNeverFenced(table.get(), "INSERT BULK");
@@ -128,20 +130,20 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
             return;
         }
         code.ranges(verb + 2, to)
-                .forEach(name ->
-                        TableNames.at(code, name.from()).ifPresent(table -> addNeverFenced(table, "FLASHBACK TABLE")));
+                .forEach(name -> TargetNameParser.at(code, name.from())
+                        .ifPresent(table -> addNeverFenced(table, "FLASHBACK TABLE")));
     }
 
     /** Parses SQL Server's {@code WRITETEXT t.column pointer value} and {@code UPDATETEXT}. */
     void writeText() {
         int at = code.is(verb + 1, "BULK") ? verb + 2 : verb + 1;
-        TableNames.at(code, at).ifPresent(column -> {
+        TargetNameParser.at(code, at).ifPresent(column -> {
             if (column.name() instanceof Target.Name.Known known) {
                 // The name t.column was parsed as schema.table, so its "schema" is the table.
                 Optional<TableName> table = known.table().schema().map(TableName::of);
                 String kind = code.upperCase(verb);
                 table.ifPresent(name -> addNeverFenced(
-                        new TableNames.Found(
+                        new TargetNameParser.Found(
                                 new Target.Name.Known(name), Optional.empty(), column.start(), column.end()),
                         kind));
             }
@@ -182,7 +184,7 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
         }
         int at = code.is(into + 1, "UNLOGGED") ? into + 2 : into + 1;
         at += code.is(at, "TABLE") ? 1 : 0;
-        Optional<TableNames.Found> table = TableNames.at(code, at);
+        Optional<TargetNameParser.Found> table = TargetNameParser.at(code, at);
         boolean several = table.isPresent() && code.is(table.get().end(), ",");
         table.filter(t -> !several && !isTemporary(t))
                 .ifPresent(t -> addCreatedTable(t, new Range(verb, end), "SELECT … INTO"));
@@ -195,7 +197,7 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
         if (code.is(at, "IF")) {
             at += 3;
         }
-        Optional<TableNames.Found> table = TableNames.at(code, at);
+        Optional<TargetNameParser.Found> table = TargetNameParser.at(code, at);
         if (temporary || table.isEmpty() || isTemporary(table.get())) {
             return;
         }
@@ -208,7 +210,7 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
         }
     }
 
-    private void addCreatedTable(TableNames.Found table, Range source, String kind) {
+    private void addCreatedTable(TargetNameParser.Found table, Range source, String kind) {
         Tokens whole = code.part(verb, end);
         Target target = context.target(table, Optional.empty());
         Range query = code.withoutParentheses(source);
@@ -226,12 +228,12 @@ record BulkWriteParser(ParseContext context, TokenCursor code, int verb, int end
         context.add(new Write.NeverFenced(whole, context.writeScope(), target, kind, copy));
     }
 
-    private static boolean isTemporary(TableNames.Found table) {
+    private static boolean isTemporary(TargetNameParser.Found table) {
         return table.name() instanceof Target.Name.Known known
                 && known.table().name().startsWith("#");
     }
 
-    void addNeverFenced(TableNames.Found table, String kind) {
+    void addNeverFenced(TargetNameParser.Found table, String kind) {
         context.add(new Write.NeverFenced(
                 code.part(verb, end), context.writeScope(), context.target(table, Optional.empty()), kind));
     }

@@ -1,9 +1,9 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.write.CompositeValues;
-import dev.fencing.write.TableReference;
+import dev.fencing.sql.writes.CompositeValues;
+import dev.fencing.sql.writes.TableReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.ObjectName;
-import dev.fencing.sql.syntax.SyntaxFault;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.parse.JoinedTables.Item;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.ObjectName;
+import dev.fencing.sql.syntax.clauses.SyntaxFault;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,11 +30,11 @@ record DeleteParser(ParseContext context, TokenCursor code, int verb, int end) {
             return false;
         }
         int inner = code.is(at, "(") && code.is(at - 1, "ONLY") ? at + 1 : at;
-        Optional<TableNames.Found> first = TableNames.at(code, inner);
+        Optional<TargetNameParser.Found> first = TargetNameParser.at(code, inner);
         if (first.isPresent() && context.reportIfUnterminated(verb, end, first.get())) {
             return true;
         }
-        List<TableNames.Found> list = new ArrayList<>();
+        List<TargetNameParser.Found> list = new ArrayList<>();
         int afterList = parseTargets(inner, list);
         if (inner > at) {
             afterList++;
@@ -74,11 +74,11 @@ record DeleteParser(ParseContext context, TokenCursor code, int verb, int end) {
      * Reports a multi-table DELETE that exceeds {@link JoinedTables#MAX_TARGETS}. Its targets are not resolved, so
      * every table in its FROM clause is reported as unparsable, as is every target that the FROM clause does not name.
      */
-    private void reportTooMany(List<TableNames.Found> list, JoinedTables joined) {
+    private void reportTooMany(List<TargetNameParser.Found> list, JoinedTables joined) {
         Set<String> resolved = new HashSet<>();
         for (Item item : joined.tables()) {
             item.alias()
-                    .or(() -> item.table().flatMap(TableNames.Found::simple))
+                    .or(() -> item.table().flatMap(TargetNameParser.Found::simple))
                     .ifPresent(resolved::add);
             item.table().ifPresent(table -> context.unreadable(verb, end, table, SyntaxFault.TOO_MANY_TABLES));
         }
@@ -91,7 +91,7 @@ record DeleteParser(ParseContext context, TokenCursor code, int verb, int end) {
      * Adds the write for one target of MySQL's {@code DELETE a, b FROM …}. The target may be an alias, so it is looked
      * up in the FROM clause.
      */
-    private void addWriteTo(TableNames.Found name, JoinedTables joined, int where) {
+    private void addWriteTo(TargetNameParser.Found name, JoinedTables joined, int where) {
         Optional<Item> item = name.simple().flatMap(joined::named).or(() -> findByTableName(name, joined));
         List<WriteTarget> written = new ArrayList<>();
         if (item.isPresent()) {
@@ -112,7 +112,7 @@ record DeleteParser(ParseContext context, TokenCursor code, int verb, int end) {
         written.forEach(w -> addWrite(w, where));
     }
 
-    private static Optional<Item> findByTableName(TableNames.Found name, JoinedTables joined) {
+    private static Optional<Item> findByTableName(TargetNameParser.Found name, JoinedTables joined) {
         return joined.tables().stream()
                 .filter(i -> i.table().isPresent() && i.table().get().name().equals(name.name()))
                 .findFirst();
@@ -148,10 +148,10 @@ record DeleteParser(ParseContext context, TokenCursor code, int verb, int end) {
     }
 
     /** Parses a target list such as {@code a, b.*, c} into {@code into}, and returns the index after it. */
-    private int parseTargets(int from, List<TableNames.Found> into) {
+    private int parseTargets(int from, List<TargetNameParser.Found> into) {
         int i = from;
         while (i < end) {
-            Optional<TableNames.Found> name = TableNames.at(code, i);
+            Optional<TargetNameParser.Found> name = TargetNameParser.at(code, i);
             if (name.isEmpty()) {
                 return i;
             }

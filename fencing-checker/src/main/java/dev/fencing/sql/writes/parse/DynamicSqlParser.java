@@ -1,15 +1,15 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.procedural.Variables;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -65,20 +65,20 @@ final class DynamicSqlParser {
             run(at, function, code.ranges(at + 2, close), close + 1);
         });
         for (Range command : CronTable.commands(code, at)) {
-            parse(at, command, command.to(), variables(BoundValues.NONE));
+            parse(at, command, command.to(), variables(UsingArguments.NONE));
         }
     }
 
     /** Treats all tokens as one string expression, and parses the SQL that it evaluates to. */
     void parseWholeExpression() {
-        run(0, new Range(0, code.size()), code.size(), BoundValues.NONE);
+        run(0, new Range(0, code.size()), code.size(), UsingArguments.NONE);
     }
 
     private void run(int at, SqlExecutingRoutine runner, List<Range> arguments, int end) {
         for (Range text : runner.sqlArguments(arguments, code)) {
             // Find the writes, but do not record the SQL as executed: it may run later or on another server, so its DDL
             // does not change the schema here.
-            parse(at, text, end, variables(BoundValues.NONE));
+            parse(at, text, end, variables(UsingArguments.NONE));
         }
     }
 
@@ -100,7 +100,7 @@ final class DynamicSqlParser {
             if (!context.procedural()) {
                 context.setScope(preparedScope(before, at + 1));
             }
-            run(at, new Range(next + 1, end), end, BoundValues.NONE);
+            run(at, new Range(next + 1, end), end, UsingArguments.NONE);
             context.setScope(before);
             return;
         }
@@ -144,7 +144,7 @@ final class DynamicSqlParser {
             executeSql(at, next);
             return;
         }
-        Optional<TableNames.Found> called = TableNames.at(code, next);
+        Optional<TargetNameParser.Found> called = TargetNameParser.at(code, next);
         if (called.filter(name -> isNamed(name, "xp_cmdshell")).isPresent()) {
             parseShellCommand(called.get().end(), context.endOf(at));
             return;
@@ -163,7 +163,7 @@ final class DynamicSqlParser {
                         at,
                         arguments.get(0),
                         code.closing(next) + 1,
-                        BoundValues.of(context, arguments.subList(1, arguments.size())));
+                        UsingArguments.of(context, arguments.subList(1, arguments.size())));
             }
             return;
         }
@@ -199,12 +199,12 @@ final class DynamicSqlParser {
     }
 
     private boolean isExecuteSql(int next) {
-        return TableNames.at(code, next)
+        return TargetNameParser.at(code, next)
                 .filter(t -> isNamed(t, "sp_executesql"))
                 .isPresent();
     }
 
-    private static boolean isNamed(TableNames.Found procedure, String name) {
+    private static boolean isNamed(TargetNameParser.Found procedure, String name) {
         return procedure.name() instanceof Target.Name.Known known
                 && known.table().name().equals(name);
     }
@@ -225,7 +225,9 @@ final class DynamicSqlParser {
      * not the caller's variables.
      */
     private void executeSql(int at, int procedure) {
-        int from = TableNames.at(code, procedure).map(TableNames.Found::end).orElse(procedure + 1);
+        int from = TargetNameParser.at(code, procedure)
+                .map(TargetNameParser.Found::end)
+                .orElse(procedure + 1);
         int end = context.endOf(at);
         List<Range> arguments = code.ranges(from, end);
         if (arguments.isEmpty()) {
@@ -248,7 +250,7 @@ final class DynamicSqlParser {
                 at,
                 SqlExecutingRoutine.value(arguments.get(0), code),
                 end,
-                text -> new Variables(epochs, others, Set.of()));
+                text -> new RoutineVariables(epochs, others, Set.of()));
     }
 
     /**
@@ -269,7 +271,7 @@ final class DynamicSqlParser {
         List<Range> arguments = code.is(using, "USING")
                 ? code.ranges(using + 1, code.find(using, endOfStatement(using), AFTER_ARGUMENTS))
                 : List.of();
-        run(at, new Range(from, end), endOfStatement(end), BoundValues.of(context, arguments));
+        run(at, new Range(from, end), endOfStatement(end), UsingArguments.of(context, arguments));
     }
 
     private int endOfSql(int from) {
@@ -288,16 +290,16 @@ final class DynamicSqlParser {
         return semicolon;
     }
 
-    private void run(int at, Range expression, int end, BoundValues values) {
+    private void run(int at, Range expression, int end, UsingArguments values) {
         run(at, expression, end, variables(values));
     }
 
-    private void run(int at, Range expression, int end, Function<Tokens, Variables> variables) {
+    private void run(int at, Range expression, int end, Function<Tokens, RoutineVariables> variables) {
         parse(at, expression, end, variables).forEach(inner -> context.executes(code.get(expression.from()), inner));
     }
 
-    private Function<Tokens, Variables> variables(BoundValues values) {
-        Variables outer = context.writeScope().variables();
+    private Function<Tokens, RoutineVariables> variables(UsingArguments values) {
+        RoutineVariables outer = context.writeScope().variables();
         return text -> outer.and(values.in(text));
     }
 
@@ -305,7 +307,7 @@ final class DynamicSqlParser {
      * Parses each SQL string that the expression may evaluate to. {@code variables} returns the variables in scope for
      * a given string.
      */
-    private List<ParseContext> parse(int at, Range expression, int end, Function<Tokens, Variables> variables) {
+    private List<ParseContext> parse(int at, Range expression, int end, Function<Tokens, RoutineVariables> variables) {
         StringExpressions.Texts sql = strings.of(context, expression);
         Tokens statement = code.part(at, Math.min(code.size(), Math.max(end, at + 1)));
         if (!sql.unread().report(context, statement, !sql.complete()) && !sql.complete()) {

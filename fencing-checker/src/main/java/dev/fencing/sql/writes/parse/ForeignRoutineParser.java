@@ -1,10 +1,10 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.StringContents;
-import dev.fencing.sql.script.Batch;
+import dev.fencing.sql.syntax.lex.StringContents;
+import dev.fencing.sql.syntax.script.Batch;
 
 /**
  * Finds writes in a routine written in another language, such as PL/Python or PL/Perl, whose SQL is in string literals.

@@ -1,8 +1,8 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.List;
 
 /** Evaluates PostgreSQL's {@code format('… %I … %L … %s', …)}, as specified under "String Functions" in its manual. */

@@ -1,17 +1,17 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.FromClause;
-import dev.fencing.sql.syntax.Join;
-import dev.fencing.sql.syntax.ObjectName;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.sql.syntax.WithClause.CommonTable;
-import dev.fencing.write.TableReference;
-import dev.fencing.write.parse.JoinedTables.Item;
+import dev.fencing.sql.syntax.clauses.FromClause;
+import dev.fencing.sql.syntax.clauses.Join;
+import dev.fencing.sql.syntax.clauses.ObjectName;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.clauses.WithClause.CommonTable;
+import dev.fencing.sql.writes.TableReference;
+import dev.fencing.sql.writes.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,13 +59,13 @@ record FromResolver(ParseContext context, Map<String, CommonTable> ctes, int dep
                     && sources.get(i - 1).join().type() == Join.Type.NONE) {
                 conditions.addAll(equalities(sources.get(i - 1), source));
             }
-            Optional<TableNames.Found> table = table(source);
+            Optional<TargetNameParser.Found> table = table(source);
             items.add(new Item(source, table, chain, conditions, items(source.members()), reference(source, table)));
         }
         return items;
     }
 
-    private Optional<TableNames.Found> table(TableSource source) {
+    private Optional<TargetNameParser.Found> table(TableSource source) {
         TokenCursor code = context.code();
         int start = code.rangeOf(source.tokens()).from();
         if (RemoteTables.isAt(code, start)) {
@@ -73,7 +73,7 @@ record FromResolver(ParseContext context, Map<String, CommonTable> ctes, int dep
         }
         return source.name()
                 .filter(name -> source.kind() == TableSource.Kind.TABLE)
-                .map(name -> TableNames.of(code, name));
+                .map(name -> TargetNameParser.of(code, name));
     }
 
     /**
@@ -112,11 +112,12 @@ record FromResolver(ParseContext context, Map<String, CommonTable> ctes, int dep
         return equalities;
     }
 
-    private TableReference reference(TableSource source, Optional<TableNames.Found> table) {
+    private TableReference reference(TableSource source, Optional<TargetNameParser.Found> table) {
         if (source.kind() == TableSource.Kind.SUBQUERY) {
             return derived(source.alias(), source.body(), source.columns());
         }
-        Optional<CommonTable> cte = table.flatMap(TableNames.Found::simple).map(ctes::get);
+        Optional<CommonTable> cte =
+                table.flatMap(TargetNameParser.Found::simple).map(ctes::get);
         if (cte.isPresent()) {
             List<String> columns = source.columns().isEmpty() ? cte.get().columns() : source.columns();
             return derived(source.exposedName(), cte.get().query(), columns);

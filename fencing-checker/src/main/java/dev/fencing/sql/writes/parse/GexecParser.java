@@ -1,11 +1,11 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.SelectItem;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.TableReference;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.SelectItem;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.TableReference;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

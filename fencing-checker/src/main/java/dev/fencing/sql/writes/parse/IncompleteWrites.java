@@ -1,7 +1,7 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 
 /**
  * Recognises the statements that every database rejects because a required clause is missing. Dynamic SQL produces them

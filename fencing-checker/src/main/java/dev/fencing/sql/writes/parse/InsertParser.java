@@ -1,15 +1,15 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,11 +57,11 @@ record InsertParser(ParseContext context, TokenCursor code, int verb, int end) {
         if (collection && code.isAny(code.next(at + 1), "VALUES", "SELECT")) {
             return parseInlineView(at + 1, replaces, ignores);
         }
-        Optional<TableNames.Found> named = TableNames.at(code, at);
+        Optional<TargetNameParser.Found> named = TargetNameParser.at(code, at);
         if (named.isEmpty()) {
             return code.closing(at) > 0 && into && parseInlineView(at, replaces, ignores);
         }
-        TableNames.Found table = named.get();
+        TargetNameParser.Found table = named.get();
         if (context.reportIfUnterminated(verb, end, table)) {
             return true;
         }

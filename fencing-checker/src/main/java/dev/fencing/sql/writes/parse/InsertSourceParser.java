@@ -1,16 +1,16 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.SelectItem;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.sql.syntax.ValueRows;
-import dev.fencing.write.TableReference;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.SelectItem;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.clauses.ValueRows;
+import dev.fencing.sql.writes.TableReference;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

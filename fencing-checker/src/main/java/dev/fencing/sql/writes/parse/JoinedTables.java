@@ -1,11 +1,11 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Join;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.table.TableName;
-import dev.fencing.write.TableReference;
+import dev.fencing.sql.syntax.clauses.Join;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.TableReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ record JoinedTables(List<Item> items, int end) {
      */
     record Item(
             TableSource source,
-            Optional<TableNames.Found> table,
+            Optional<TargetNameParser.Found> table,
             int chain,
             List<Tokens> conditions,
             List<Item> members,
@@ -60,7 +60,7 @@ record JoinedTables(List<Item> items, int end) {
 
         /** Whether {@code name} is this item's alias or, if it has no alias, the name of its table. */
         boolean isNamed(String name) {
-            return alias().or(() -> table.flatMap(TableNames.Found::known).map(TableName::name))
+            return alias().or(() -> table.flatMap(TargetNameParser.Found::known).map(TableName::name))
                     .equals(Optional.of(name));
         }
 

@@ -1,9 +1,9 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.ObjectName;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Target;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.ObjectName;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Target;
 import java.util.Optional;
 
 /**
@@ -33,7 +33,7 @@ record LeadingPlaceholder(TokenCursor code, int end) {
         if (code.is(at, "FROM")) {
             return isOnlyTable(context, at + 1);
         }
-        Optional<TableNames.Found> name = TableNames.at(code, at);
+        Optional<TargetNameParser.Found> name = TargetNameParser.at(code, at);
         if (name.isEmpty() || name.get().end() > end) {
             return false;
         }

@@ -1,7 +1,7 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.TableReference;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.TableReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

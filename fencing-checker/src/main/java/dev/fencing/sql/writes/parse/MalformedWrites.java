@@ -1,8 +1,8 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Verbs;
-import dev.fencing.sql.syntax.SyntaxFault;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.SyntaxFault;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.Optional;
 
 /**
@@ -33,7 +33,8 @@ final class MalformedWrites {
         if (at >= end) {
             return false;
         }
-        Optional<TableNames.Found> table = TableNames.at(code, at).filter(named -> !isType(code, named.end()));
+        Optional<TargetNameParser.Found> table =
+                TargetNameParser.at(code, at).filter(named -> !isType(code, named.end()));
         table.ifPresent(named -> context.unreadable(
                 verb,
                 end,

@@ -1,11 +1,11 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Write;
-import dev.fencing.write.parse.JoinedTables.Item;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ record MergeParser(ParseContext context, TokenCursor code, int verb, int end) {
         int at = Keywords.afterTop(code, verb + 1);
         at += code.is(at, "INTO") ? 1 : 0;
         at += code.is(at, "ONLY") ? 1 : 0;
-        Optional<TableNames.Found> named = TableNames.at(code, at);
+        Optional<TargetNameParser.Found> named = TargetNameParser.at(code, at);
         if (named.isPresent() && context.reportIfUnterminated(verb, end, named.get())) {
             return true;
         }
@@ -57,7 +57,7 @@ record MergeParser(ParseContext context, TokenCursor code, int verb, int end) {
     }
 
     /** Parses H2's {@code MERGE INTO t (…) KEY (…) VALUES (…)}. */
-    private boolean parseMergeByKey(TableNames.Found table) {
+    private boolean parseMergeByKey(TargetNameParser.Found table) {
         int source = code.find(table.end(), end, "KEY", "VALUES", "SELECT", "WHEN", "THEN");
         if (source == end || code.isAny(source, "WHEN", "THEN")) {
             return false;

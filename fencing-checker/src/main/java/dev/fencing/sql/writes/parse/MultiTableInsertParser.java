@@ -1,10 +1,10 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Write;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,8 @@ final class MultiTableInsertParser {
     private boolean parseIntoClauses(int from) {
         boolean found = false;
         for (int i = from; i < query.from(); i = code.next(i)) {
-            Optional<TableNames.Found> table = code.is(i, "INTO") ? TableNames.at(code, i + 1) : Optional.empty();
+            Optional<TargetNameParser.Found> table =
+                    code.is(i, "INTO") ? TargetNameParser.at(code, i + 1) : Optional.empty();
             if (table.isPresent()) {
                 parseIntoClause(i, table.get());
                 found = true;
@@ -51,7 +52,7 @@ final class MultiTableInsertParser {
         return found;
     }
 
-    private void parseIntoClause(int into, TableNames.Found table) {
+    private void parseIntoClause(int into, TargetNameParser.Found table) {
         Optional<List<String>> columns = code.columnList(table.end());
         int at = columns.isPresent() ? code.next(table.end()) : table.end();
         Write.Source source = code.is(at, "VALUES") && code.closing(at + 1) > 0

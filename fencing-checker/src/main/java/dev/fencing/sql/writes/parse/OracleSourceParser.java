@@ -1,9 +1,9 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
-import dev.fencing.sql.script.Batch;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.syntax.script.Batch;
+import dev.fencing.sql.writes.WriteScope;
 import java.util.Optional;
 
 /**

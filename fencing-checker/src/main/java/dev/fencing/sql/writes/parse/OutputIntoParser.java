@@ -1,9 +1,9 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ final class OutputIntoParser {
         if (into < 0 || code.isKind(into + 1, TokenKind.PARAMETER)) {
             return;
         }
-        Optional<TableNames.Found> table = TableNames.at(code, into + 1);
+        Optional<TargetNameParser.Found> table = TargetNameParser.at(code, into + 1);
         if (table.isEmpty()) {
             return;
         }

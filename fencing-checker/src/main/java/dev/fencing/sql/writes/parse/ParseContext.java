@@ -1,4 +1,4 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
@@ -6,19 +6,19 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.script.Batch;
-import dev.fencing.sql.syntax.FromClause;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.SyntaxFault;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.sql.syntax.WithClause.CommonTable;
-import dev.fencing.write.NestedSql;
-import dev.fencing.write.ParsedStatement;
-import dev.fencing.write.TableReference;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.syntax.clauses.FromClause;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.SyntaxFault;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.clauses.WithClause.CommonTable;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.script.Batch;
+import dev.fencing.sql.writes.NestedSql;
+import dev.fencing.sql.writes.ParsedStatement;
+import dev.fencing.sql.writes.TableReference;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -162,7 +162,7 @@ final class ParseContext {
 
     /** Returns the common table expression that a FROM item names, if any. */
     Optional<CommonTable> cte(JoinedTables.Item item) {
-        return item.table().flatMap(TableNames.Found::simple).map(ctes::get);
+        return item.table().flatMap(TargetNameParser.Found::simple).map(ctes::get);
     }
 
     void add(Write write) {
@@ -188,11 +188,11 @@ final class ParseContext {
     }
 
     /** Adds a write whose statement cannot be parsed. */
-    void unreadable(int verb, int end, TableNames.Found table, SyntaxFault why) {
+    void unreadable(int verb, int end, TargetNameParser.Found table, SyntaxFault why) {
         add(new Write.Unreadable(code.part(verb, end), writeScope, target(table, Optional.empty()), why));
     }
 
-    Target target(TableNames.Found table, Optional<String> alias) {
+    Target target(TargetNameParser.Found table, Optional<String> alias) {
         // In the body of a routine, "this" is a parameter, and not JPQL's implicit alias.
         boolean isParameter = level > 0
                 && alias.equals(Optional.of("this"))
@@ -271,7 +271,7 @@ final class ParseContext {
      * If the statement contains an unterminated string, quoted name, comment or parenthesis, adds it as an unparsable
      * write and returns true. The clauses of such a statement cannot be found reliably.
      */
-    boolean reportIfUnterminated(int verb, int end, TableNames.Found table) {
+    boolean reportIfUnterminated(int verb, int end, TargetNameParser.Found table) {
         if (end == code.size() && end > verb && code.isKind(end - 1, TokenKind.UNTERMINATED)) {
             unreadable(verb, end, table, SyntaxFault.UNTERMINATED_TEXT);
             return true;

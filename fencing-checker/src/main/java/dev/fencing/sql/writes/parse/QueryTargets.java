@@ -1,14 +1,14 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.SelectItem;
-import dev.fencing.sql.syntax.WithClause;
-import dev.fencing.write.TableReference;
-import dev.fencing.write.Target;
-import dev.fencing.write.parse.JoinedTables.Item;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.SelectItem;
+import dev.fencing.sql.syntax.clauses.WithClause;
+import dev.fencing.sql.writes.TableReference;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

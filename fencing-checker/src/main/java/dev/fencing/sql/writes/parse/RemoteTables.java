@@ -1,12 +1,12 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.lex.StringContents;
-import dev.fencing.sql.syntax.Select;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.parse.TableNames.Found;
+import dev.fencing.sql.syntax.clauses.Select;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.lex.StringContents;
+import dev.fencing.sql.writes.parse.TargetNameParser.Found;
 import java.util.Optional;
 
 /**
@@ -30,7 +30,7 @@ final class RemoteTables {
         int close = code.closing(at + 1);
         if (code.is(at, "OPENDATASOURCE")) {
             return code.is(close + 1, ".")
-                    ? TableNames.named(code, close + 2)
+                    ? TargetNameParser.named(code, close + 2)
                             .map(table -> new Found(table.name(), Optional.empty(), at, table.end()))
                     : Optional.empty();
         }
@@ -51,12 +51,12 @@ final class RemoteTables {
                 .map(select -> query.rangeOf(select.from().tokens()).from())
                 .filter(from -> query.enclosing(from) < 0)
                 .findFirst()
-                .flatMap(from -> TableNames.named(query, from));
+                .flatMap(from -> TargetNameParser.named(query, from));
     }
 
     private static Optional<Found> tableInLastArgument(TokenCursor code, int from, int close) {
         return code.ranges(from, close).stream()
                 .reduce((first, second) -> second)
-                .flatMap(argument -> TableNames.named(code, argument.from()));
+                .flatMap(argument -> TargetNameParser.named(code, argument.from()));
     }
 }

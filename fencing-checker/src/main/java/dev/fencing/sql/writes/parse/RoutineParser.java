@@ -1,15 +1,15 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Verbs;
-import dev.fencing.sql.lex.StringContents;
-import dev.fencing.sql.procedural.Variables;
-import dev.fencing.sql.script.Batch;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.lex.StringContents;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
+import dev.fencing.sql.syntax.script.Batch;
+import dev.fencing.sql.writes.WriteScope;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +35,7 @@ final class RoutineParser {
     private final TokenCursor code;
 
     /** The variables of the enclosing routine, package or block, which nested routines can also see. */
-    private Variables outer = Variables.NONE;
+    private RoutineVariables outer = RoutineVariables.NONE;
 
     RoutineParser(ParseContext context) {
         this.context = context;
@@ -124,8 +124,8 @@ final class RoutineParser {
         int name = kind + 1;
         name += code.is(name, "BODY") ? 1 : 0;
         name += code.is(name, "IF") ? 3 : 0;
-        Optional<TableNames.Found> found = TableNames.at(code, name);
-        int afterName = found.map(TableNames.Found::end).orElse(name);
+        Optional<TargetNameParser.Found> found = TargetNameParser.at(code, name);
+        int afterName = found.map(TargetNameParser.Found::end).orElse(name);
         Set<String> parameters = parameters(afterName);
         int body = code.closing(afterName) > 0 ? code.closing(afterName) + 1 : afterName;
         WriteScope.Kind scopeKind = returnsTrigger(body) ? WriteScope.Kind.TRIGGER : WriteScope.Kind.ROUTINE;
@@ -138,7 +138,7 @@ final class RoutineParser {
             parseStringBody(string, scope, parameters, language(body));
             return new Result(context.endOf(body), at);
         }
-        outer = Variables.in(code.part(body, endOfRoutine(body)), parameters);
+        outer = RoutineVariables.in(code.part(body, endOfRoutine(body)), parameters);
         context.enter(scope.with(outer));
         int afterAs = code.is(kind, "PROC") || code.dialect().semicolonsAreOptional() ? afterAs(body) : body;
         return new Result(afterAs, Math.max(at + 1, afterAs));
@@ -201,7 +201,7 @@ final class RoutineParser {
                 ForeignRoutineParser.parse(inner);
                 return;
             }
-            WriteScope inside = scope.with(Variables.in(inner.code().tokens(), parameters));
+            WriteScope inside = scope.with(RoutineVariables.in(inner.code().tokens(), parameters));
             if (language.equals("sql")) {
                 inner.setScope(inside);
             } else {
@@ -253,29 +253,29 @@ final class RoutineParser {
             return;
         }
         int next = code.tokens().find(at + 1, "PROCEDURE", "FUNCTION");
-        Variables own = Variables.in(code.part(at + 2, next), parameters(at + 2));
+        RoutineVariables own = RoutineVariables.in(code.part(at + 2, next), parameters(at + 2));
         context.enter(context.writeScope().with(outer.and(own)));
     }
 
     private Result trigger(int at, int kind) {
         int name = kind + 1;
         name += code.is(name, "IF") ? 3 : 0;
-        Optional<TableNames.Found> triggerName = TableNames.at(code, name);
+        Optional<TargetNameParser.Found> triggerName = TargetNameParser.at(code, name);
         int on = code.indexOf(name, code.size(), "ON");
         if (on < 0) {
             return skipStatement(at);
         }
-        Optional<TableNames.Found> table = TableNames.at(code, on + 1);
-        int body = table.map(TableNames.Found::end).orElse(on + 1);
+        Optional<TargetNameParser.Found> table = TargetNameParser.at(code, on + 1);
+        int body = table.map(TargetNameParser.Found::end).orElse(on + 1);
         if (code.dialect().semicolonsAreOptional()
                 || (code.isAny(body, "AFTER", "FOR", "INSTEAD") && !code.is(body + 1, "EACH"))) {
             body = afterAs(body);
         }
         WriteScope scope = new WriteScope(
                 WriteScope.Kind.TRIGGER,
-                table.flatMap(TableNames.Found::known),
+                table.flatMap(TargetNameParser.Found::known),
                 triggerName.map(f -> code.part(f.start(), f.end()).asWritten()));
-        context.enter(scope.with(Variables.in(code.part(body, code.size()), Set.of())));
+        context.enter(scope.with(RoutineVariables.in(code.part(body, code.size()), Set.of())));
         int executes = code.find(body, Math.min(code.size(), body + MAX_HEADER), "EXECUTE");
         boolean calls = code.isAny(executes + 1, "FUNCTION", "PROCEDURE");
         return calls && executes < code.size() ? skipStatement(at) : new Result(body, body);
@@ -284,11 +284,11 @@ final class RoutineParser {
     /** Parses PostgreSQL's {@code CREATE RULE … AS ON event TO table [WHERE …] DO [ALSO | INSTEAD] …}. */
     private Result rule(int at, int kind) {
         int to = code.find(kind, code.size(), "TO");
-        Optional<TableNames.Found> table = TableNames.at(code, to + 1);
+        Optional<TargetNameParser.Found> table = TargetNameParser.at(code, to + 1);
         int action = code.find(to, code.size(), "DO");
         Optional<String> name =
                 code.has(kind + 1) ? Optional.of(code.get(kind + 1).value()) : Optional.empty();
-        context.setScope(new WriteScope(WriteScope.Kind.RULE, table.flatMap(TableNames.Found::known), name));
+        context.setScope(new WriteScope(WriteScope.Kind.RULE, table.flatMap(TargetNameParser.Found::known), name));
         return new Result(Math.min(action, code.size()), Math.max(at + 1, Math.min(action, code.size())));
     }
 
@@ -322,7 +322,7 @@ final class RoutineParser {
         boolean block =
                 code.is(at, "BEGIN") ? code.indexOf(at, code.size(), "END") > 0 : startsDeclarationSection(at + 1);
         if (block) {
-            outer = context.writeScope().variables().and(Variables.in(code.tokens(), Set.of()));
+            outer = context.writeScope().variables().and(RoutineVariables.in(code.tokens(), Set.of()));
             context.enter(context.writeScope().with(outer));
         }
     }

@@ -1,13 +1,13 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.StringContents;
-import dev.fencing.sql.script.Batch;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.lex.StringContents;
+import dev.fencing.sql.syntax.script.Batch;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,7 +63,7 @@ final class ShellCommandParser {
             return;
         }
         TokenCursor code = TokenCursor.of(line, context.dialect());
-        Optional<TableNames.Found> table = TableNames.at(code, 1).filter(name -> code.is(name.end(), "IN"));
+        Optional<TargetNameParser.Found> table = TargetNameParser.at(code, 1).filter(name -> code.is(name.end(), "IN"));
         table.ifPresent(name -> context.add(new Write.NeverFenced(
                 line,
                 context.writeScope(),

@@ -1,8 +1,8 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
-import dev.fencing.write.Write;
+import dev.fencing.sql.writes.Write;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Collects the parts of a statement's dynamic SQL that were not evaluated because a limit was reached. */
-final class UnreadParts {
+final class SkippedDynamicSql {
 
     private final Set<List<Tokens>> parts = Collections.newSetFromMap(new IdentityHashMap<>());
     private Optional<Limit> first = Optional.empty();

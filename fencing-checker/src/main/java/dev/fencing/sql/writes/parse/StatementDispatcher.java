@@ -1,12 +1,12 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Verbs;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.sql.syntax.WithClause;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.clauses.WithClause;
+import dev.fencing.sql.writes.Write;
 import java.util.Optional;
 import java.util.Set;
 

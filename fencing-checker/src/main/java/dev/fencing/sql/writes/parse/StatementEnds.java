@@ -1,7 +1,7 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Token;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Verbs;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.ObjectName;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.ObjectName;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.Optional;
 import java.util.Set;
 
@@ -78,7 +78,7 @@ final class StatementStarts {
             return false;
         }
         if (code.is(i, "UPDATE")) {
-            Optional<TableNames.Found> table = TableNames.at(code, i + 1);
+            Optional<TargetNameParser.Found> table = TargetNameParser.at(code, i + 1);
             return table.isPresent()
                     && !code.is(i + 1, "SET")
                     && code.is(table.get().end(), "SET");

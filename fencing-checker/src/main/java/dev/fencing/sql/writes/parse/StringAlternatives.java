@@ -1,10 +1,10 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Limit;
-import dev.fencing.sql.syntax.CaseExpression;
-import dev.fencing.sql.syntax.Query;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.CaseExpression;
+import dev.fencing.sql.syntax.clauses.Query;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

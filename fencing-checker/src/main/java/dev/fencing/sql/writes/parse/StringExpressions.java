@@ -1,15 +1,15 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.StringContents;
-import dev.fencing.sql.procedural.AssignedValues;
-import dev.fencing.sql.procedural.Variables;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.lex.StringContents;
+import dev.fencing.sql.syntax.procedural.AssignedValues;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ final class StringExpressions {
     /** How many concatenated operands have been evaluated, counted against {@link #MAX_PIECES}. */
     private int pieces;
 
-    private UnreadParts unread = new UnreadParts();
+    private SkippedDynamicSql unread = new SkippedDynamicSql();
     private int alternative = NOT_ENUMERATING;
     private int alternatives = 1;
 
@@ -69,7 +69,7 @@ final class StringExpressions {
      * @param complete whether {@code known} covers every possible value
      * @param unread the parts of the expression that were not evaluated because of a limit
      */
-    record Texts(List<SqlText> known, boolean complete, UnreadParts unread) {
+    record Texts(List<SqlText> known, boolean complete, SkippedDynamicSql unread) {
 
         Texts {
             known = List.copyOf(known);
@@ -79,7 +79,7 @@ final class StringExpressions {
     /** Returns the possible values of the expression. */
     Texts of(ParseContext context, Range expression) {
         pieces = 0;
-        unread = new UnreadParts();
+        unread = new SkippedDynamicSql();
         if (!context.batch().mayReadMore(0)) {
             skip(context, Limit.DYNAMIC_VOLUME, expression);
             return new Texts(List.of(), false, unread);
@@ -186,7 +186,7 @@ final class StringExpressions {
     }
 
     private AssignedValues localValues() {
-        AssignedValues known = localValues.orElseGet(() -> Variables.valuesIn(code.tokens()));
+        AssignedValues known = localValues.orElseGet(() -> RoutineVariables.valuesIn(code.tokens()));
         localValues = Optional.of(known);
         return known;
     }

@@ -1,12 +1,12 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.ObjectName;
-import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.CompositeValues;
-import dev.fencing.write.TableReference;
+import dev.fencing.sql.syntax.clauses.ObjectName;
+import dev.fencing.sql.syntax.clauses.TableSource;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.CompositeValues;
+import dev.fencing.sql.writes.TableReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

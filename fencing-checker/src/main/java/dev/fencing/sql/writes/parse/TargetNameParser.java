@@ -1,19 +1,19 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
-import dev.fencing.sql.syntax.ObjectName;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
+import dev.fencing.sql.syntax.clauses.ObjectName;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
 import java.util.Optional;
 
 /**
  * Parses the name of the table that a statement writes. The table may be on another server, and the name may contain
  * placeholders.
  */
-final class TableNames {
+final class TargetNameParser {
 
-    private TableNames() {}
+    private TargetNameParser() {}
 
     /**
      * A table name and its range of tokens.

@@ -1,13 +1,13 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.SyntaxFault;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.SyntaxFault;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ record UpdateParser(ParseContext context, TokenCursor code, int verb, int end) {
     boolean parse() {
         int at = LeadingPlaceholder.skip(context, afterModifiers(verb + 1), end);
         boolean replaces = code.is(verb + 1, "OR") && code.is(verb + 2, "REPLACE");
-        Optional<TableNames.Found> named = TableNames.at(code, tableAt(at));
+        Optional<TargetNameParser.Found> named = TargetNameParser.at(code, tableAt(at));
         int set = findSet(at);
         if (set < 0) {
             return named.isPresent() && parseWithoutSet(named.get(), tableAt(at));
@@ -145,7 +145,7 @@ record UpdateParser(ParseContext context, TokenCursor code, int verb, int end) {
      * Parses an UPDATE that has no SET. It counts as a write only if the SET may be hidden in a hole (text computed at
      * run time) or an unterminated string. Otherwise it is taken for an English sentence.
      */
-    private boolean parseWithoutSet(TableNames.Found table, int nameAt) {
+    private boolean parseWithoutSet(TargetNameParser.Found table, int nameAt) {
         if (context.reportIfUnterminated(verb, end, table)) {
             return true;
         }

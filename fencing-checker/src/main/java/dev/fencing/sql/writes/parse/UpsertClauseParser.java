@@ -1,11 +1,11 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
-import dev.fencing.sql.syntax.Keywords;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.clauses.Keywords;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

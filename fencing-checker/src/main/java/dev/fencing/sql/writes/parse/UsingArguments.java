@@ -1,11 +1,11 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.procedural.Variables;
-import dev.fencing.sql.syntax.Range;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.clauses.Range;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.procedural.RoutineVariables;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,17 +18,17 @@ import java.util.Set;
  *
  * @param values for each argument, the name of the epoch variable that it passes; empty if it is not an epoch
  */
-record BoundValues(List<Optional<String>> values) {
+record UsingArguments(List<Optional<String>> values) {
 
-    static final BoundValues NONE = new BoundValues(List.of());
+    static final UsingArguments NONE = new UsingArguments(List.of());
 
-    BoundValues {
+    UsingArguments {
         values = List.copyOf(values);
     }
 
-    static BoundValues of(ParseContext context, List<Range> expressions) {
+    static UsingArguments of(ParseContext context, List<Range> expressions) {
         TokenCursor code = context.code();
-        return new BoundValues(expressions.stream()
+        return new UsingArguments(expressions.stream()
                 .map(each -> new Range(each.from() + (code.isAny(each.from(), "IN", "OUT") ? 1 : 0), each.to()))
                 .map(each -> context.writeScope().variables().epochName(code.part(each)))
                 .toList());
@@ -38,9 +38,9 @@ record BoundValues(List<Optional<String>> values) {
      * Matches the arguments to the parameters of the dynamic SQL {@code text}, and returns which of these parameters
      * receive an epoch and which do not.
      */
-    Variables in(Tokens text) {
+    RoutineVariables in(Tokens text) {
         if (values.isEmpty()) {
-            return Variables.NONE;
+            return RoutineVariables.NONE;
         }
         Map<String, String> bound = new HashMap<>();
         Set<String> others = new HashSet<>();
@@ -67,7 +67,7 @@ record BoundValues(List<Optional<String>> values) {
                 others.add(name);
             }
         }
-        return Variables.bound(bound, others);
+        return RoutineVariables.bound(bound, others);
     }
 
     /** Whether the parameter is numbered like PostgreSQL's {@code $2}. All other parameters are bound in order. */

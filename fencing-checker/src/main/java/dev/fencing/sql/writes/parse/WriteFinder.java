@@ -1,15 +1,15 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.script.Batch;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.write.ParsedStatement;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.syntax.clauses.TokenCursor;
+import dev.fencing.sql.syntax.lex.Lexer;
+import dev.fencing.sql.syntax.script.Batch;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.writes.ParsedStatement;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class WriteFinder {
     }
 
     /** Returns the writes of a statement together with the SQL that it executes. */
-    public static ParsedStatement parse(Statement statement, Dialect dialect) {
+    public static ParsedStatement parse(ScriptStatement statement, Dialect dialect) {
         Tokens tokens = statement.tokens();
         WriteScope script = WriteScope.script().with(statement.batch().variables());
         Optional<Limit> exceeded = Lexer.exceeded(tokens);

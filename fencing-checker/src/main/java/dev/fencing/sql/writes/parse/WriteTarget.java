@@ -1,14 +1,14 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.syntax.BooleanExpression;
-import dev.fencing.sql.syntax.WithClause;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Condition;
-import dev.fencing.write.TableReference;
-import dev.fencing.write.Target;
-import dev.fencing.write.parse.JoinedTables.Item;
+import dev.fencing.sql.syntax.clauses.BooleanExpression;
+import dev.fencing.sql.syntax.clauses.WithClause;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Condition;
+import dev.fencing.sql.writes.TableReference;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -155,7 +155,7 @@ record WriteTarget(
      */
     static void resolveSingle(
             ParseContext context, Item target, JoinedTables joined, Set<String> assigned, List<WriteTarget> into) {
-        Optional<String> simple = target.table().flatMap(TableNames.Found::simple);
+        Optional<String> simple = target.table().flatMap(TargetNameParser.Found::simple);
         Optional<Item> source = simple.filter(s -> target.alias().isEmpty())
                 .flatMap(joined::named)
                 .or(() -> findByTableName(context, target, joined));
@@ -198,7 +198,7 @@ record WriteTarget(
     private static Set<String> namesOf(Item item) {
         Set<String> names = new LinkedHashSet<>();
         item.alias().ifPresent(names::add);
-        item.table().flatMap(TableNames.Found::known).ifPresent(table -> names.add(table.name()));
+        item.table().flatMap(TargetNameParser.Found::known).ifPresent(table -> names.add(table.name()));
         return names;
     }
 
@@ -220,7 +220,7 @@ record WriteTarget(
                             context, item, query, item.alias(), assigned, conditions, others, into));
             return;
         }
-        TableNames.Found table = item.table().get();
+        TargetNameParser.Found table = item.table().get();
         Optional<Tokens> cte = context.cte(item).map(WithClause.CommonTable::query);
         if (cte.isPresent() && context.dialect().updatesThroughQueries()) {
             QueryTargets.resolve(

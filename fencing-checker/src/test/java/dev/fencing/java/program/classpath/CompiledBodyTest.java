@@ -1,10 +1,10 @@
-package dev.fencing.code.classpath;
+package dev.fencing.java.program.classpath;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.code.cfg;
+package dev.fencing.java.syntax.cfg;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

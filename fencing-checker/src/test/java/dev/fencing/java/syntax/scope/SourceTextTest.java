@@ -1,8 +1,8 @@
-package dev.fencing.code.scope;
+package dev.fencing.java.syntax.scope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.code.tree.SourceFile;
+import dev.fencing.java.syntax.tree.SourceFile;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

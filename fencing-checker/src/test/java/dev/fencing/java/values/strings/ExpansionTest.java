@@ -1,14 +1,14 @@
-package dev.fencing.text;
+package dev.fencing.java.values.strings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.java.values.strings.TextExpression.Applied;
+import dev.fencing.java.values.strings.TextExpression.Choice;
+import dev.fencing.java.values.strings.TextExpression.Constant;
+import dev.fencing.java.values.strings.TextExpression.Hole;
+import dev.fencing.java.values.strings.TextExpression.Literal;
+import dev.fencing.java.values.strings.TextExpression.Shortened;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.TextExpression.Applied;
-import dev.fencing.text.TextExpression.Choice;
-import dev.fencing.text.TextExpression.Constant;
-import dev.fencing.text.TextExpression.Hole;
-import dev.fencing.text.TextExpression.Literal;
-import dev.fencing.text.TextExpression.Shortened;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -1,9 +1,9 @@
-package dev.fencing.text;
+package dev.fencing.java.values.strings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.java.values.strings.TextExpression.Literal;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.TextExpression.Literal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

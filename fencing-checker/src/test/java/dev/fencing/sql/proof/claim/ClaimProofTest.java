@@ -1,8 +1,8 @@
-package dev.fencing.proof.claim;
+package dev.fencing.sql.proof.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.ProofFixture;
+import dev.fencing.sql.proof.ProofFixture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

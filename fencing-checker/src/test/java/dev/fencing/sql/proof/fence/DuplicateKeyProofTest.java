@@ -1,8 +1,8 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.ProofFixture;
+import dev.fencing.sql.proof.ProofFixture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,15 +1,15 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.EpochUse;
-import dev.fencing.proof.ProofFixture;
-import dev.fencing.proof.ProofRules;
-import dev.fencing.proof.Reason;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.write.Write;
-import dev.fencing.write.parse.WriteFinder;
+import dev.fencing.sql.proof.EpochUse;
+import dev.fencing.sql.proof.ProofFixture;
+import dev.fencing.sql.proof.ProofRules;
+import dev.fencing.sql.proof.Reason;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.parse.WriteFinder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -317,7 +317,9 @@ class FenceProofTest {
                 .append(after, before.length() + 1)
                 .build();
         Write write = WriteFinder.parse(
-                        Statements.split(text, ProofFixture.STRICT.dialect()).get(0), ProofFixture.STRICT.dialect())
+                        ScriptStatements.split(text, ProofFixture.STRICT.dialect())
+                                .get(0),
+                        ProofFixture.STRICT.dialect())
                 .writes()
                 .get(0);
         Verdict verdict = FenceProof.prove(

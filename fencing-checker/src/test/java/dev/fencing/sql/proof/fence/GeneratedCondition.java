@@ -1,4 +1,4 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
 import java.util.List;
 import java.util.function.Function;

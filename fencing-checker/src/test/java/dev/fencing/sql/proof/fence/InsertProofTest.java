@@ -1,9 +1,9 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.ProofFixture;
-import dev.fencing.proof.ProofRules;
+import dev.fencing.sql.proof.ProofFixture;
+import dev.fencing.sql.proof.ProofRules;
 import org.junit.jupiter.api.Test;
 
 class InsertProofTest {

@@ -1,10 +1,10 @@
-package dev.fencing.proof.fence;
+package dev.fencing.sql.proof.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.ProofFixture;
-import dev.fencing.proof.fence.GeneratedCondition.Operand;
-import dev.fencing.proof.fence.GeneratedCondition.Situation;
+import dev.fencing.sql.proof.ProofFixture;
+import dev.fencing.sql.proof.fence.GeneratedCondition.Operand;
+import dev.fencing.sql.proof.fence.GeneratedCondition.Situation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
-package dev.fencing.sql.syntax;
+package dev.fencing.sql.syntax.clauses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.script.ScriptStatement;
+import dev.fencing.sql.syntax.script.ScriptStatements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ final class JSqlParserComparisonTest {
         try (Stream<Path> files = Files.walk(CASES)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 SqlText text = SqlText.of(Files.readString(file));
-                for (Statement statement : Statements.split(text, Dialects.detect(text))) {
+                for (ScriptStatement statement : ScriptStatements.split(text, DialectNames.detect(text))) {
                     for (Select select : Select.allIn(statement.tokens())) {
                         // SQL Server needs no semicolons, so END, GO or COMMIT may directly follow a table name.
                         // Skip such a query, because JSqlParser takes that keyword for an alias.

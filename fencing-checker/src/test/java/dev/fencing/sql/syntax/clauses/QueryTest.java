@@ -1,4 +1,4 @@
-package dev.fencing.sql.syntax;
+package dev.fencing.sql.syntax.clauses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,10 @@
-package dev.fencing.sql.syntax;
+package dev.fencing.sql.syntax.clauses;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.lex.Lexer;
 import java.util.List;
 
 /** Turns the SQL strings of the tests in this package into tokens and queries. */
@@ -17,7 +17,7 @@ final class Sql {
     }
 
     static Tokens tokens(String sql, String dialectId) {
-        Dialect dialect = Dialects.named(dialectId);
+        Dialect dialect = DialectNames.named(dialectId);
         return TokenCursor.of(Lexer.tokens(SqlText.of(sql), dialect), dialect).tokens();
     }
 

@@ -1,8 +1,7 @@
-package dev.fencing.sql;
+package dev.fencing.sql.syntax.dialect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.sql.dialect.DialectHints;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,4 +1,4 @@
-package dev.fencing.sql.lex;
+package dev.fencing.sql.syntax.lex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +40,7 @@ final class LexerTest {
             oracle     ¦ CREATE JAVA SOURCE AS a {} b ¦ WORD(CREATE) WORD(JAVA) WORD(SOURCE) WORD(AS) UNTERMINATED( a {} b)
             """)
     void splitsTextIntoTokens(String dialect, String sql, String expected) {
-        Tokens tokens = Lexer.tokens(SqlText.of(sql.replace('~', '\n')), Dialects.named(dialect));
+        Tokens tokens = Lexer.tokens(SqlText.of(sql.replace('~', '\n')), DialectNames.named(dialect));
 
         assertThat(tokens.list().stream()
                         .map(token -> token.kind() + "(" + token.value() + ")")
@@ -50,7 +50,7 @@ final class LexerTest {
 
     @Test
     void keywordsMatchOnlyUnquotedWordsIgnoringCase() {
-        Tokens tokens = Lexer.tokens(SqlText.of("sEt \"set\" 'set' net"), Dialects.named("postgresql"));
+        Tokens tokens = Lexer.tokens(SqlText.of("sEt \"set\" 'set' net"), DialectNames.named("postgresql"));
 
         assertThat(tokens.list()).map(token -> token.is("SET")).containsExactly(true, false, false, false);
     }
@@ -58,7 +58,7 @@ final class LexerTest {
     @Test
     void stringContentKeepsItsSourcePositions() {
         SqlText text = SqlText.of("DO 'a''b'");
-        Dialect dialect = Dialects.named("postgresql");
+        Dialect dialect = DialectNames.named("postgresql");
 
         SqlText content = StringContents.of(text, Lexer.tokens(text, dialect).get(1), dialect);
 
@@ -68,7 +68,7 @@ final class LexerTest {
 
     @Test
     void partsOfLazyTokensHaveTheirOwnBounds() {
-        Tokens lazy = Lexer.lazily(SqlText.of("a b c d e"), 2, 9, Dialects.named("auto"));
+        Tokens lazy = Lexer.lazily(SqlText.of("a b c d e"), 2, 9, DialectNames.named("auto"));
 
         Tokens part = lazy.part(1, 4).part(0, 2);
 
@@ -80,7 +80,7 @@ final class LexerTest {
     @Test
     void lazyTokensReportTheLimitThatLexingWouldExceed() {
         SqlText text = SqlText.of(",".repeat(Limit.STATEMENT_TOKENS.value() + 1));
-        Dialect dialect = Dialects.named("auto");
+        Dialect dialect = DialectNames.named("auto");
 
         assertThat(Lexer.exceeded(Lexer.lazily(text, 0, text.length(), dialect)))
                 .contains(Limit.STATEMENT_TOKENS);

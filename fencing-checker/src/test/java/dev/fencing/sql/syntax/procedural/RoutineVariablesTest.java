@@ -1,17 +1,17 @@
-package dev.fencing.sql.procedural;
+package dev.fencing.sql.syntax.procedural;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.lex.Lexer;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class VariablesTest {
+final class RoutineVariablesTest {
 
     @ParameterizedTest
     @ValueSource(
@@ -49,14 +49,14 @@ final class VariablesTest {
     void selectAssignsAVariableAfterAnyModifier(String modifiers) {
         Tokens body = tokens("SELECT " + modifiers + " @epoch = lease_epoch FROM jobs", "sqlserver");
 
-        assertThat(Variables.in(body, Set.of("@epoch")).overwritten()).containsExactly("@epoch");
+        assertThat(RoutineVariables.in(body, Set.of("@epoch")).overwritten()).containsExactly("@epoch");
     }
 
     @Test
     void declarationMayHaveACommaInItsType() {
         Tokens batch = tokens("DECLARE @a numeric(20, 0) = @epoch, @b int, @c int = 1", "sqlserver");
 
-        assertThat(Variables.inBatch(batch).epochs()).containsExactly("@a");
+        assertThat(RoutineVariables.inBatch(batch).epochs()).containsExactly("@a");
     }
 
     @Test
@@ -64,17 +64,17 @@ final class VariablesTest {
         Tokens batch = tokens(
                 "SET @s = 'a'; SET @n = CASE WHEN t.end = 1 THEN 1 ELSE 2 END; SET @s = 'b'; SELECT @s", "mysql");
 
-        assertThat(Variables.valuesInBatch(batch).reaching("@s", batch.end(), (limit, skipped) -> {}))
+        assertThat(RoutineVariables.valuesInBatch(batch).reaching("@s", batch.end(), (limit, skipped) -> {}))
                 .extracting(
                         text -> text.parts().get(0).expression().orElseThrow().asWritten())
                 .containsExactly("'b'");
     }
 
-    private static Variables assigning(String value) {
-        return Variables.in(tokens("BEGIN v := " + value + "; END", "postgresql"), Set.of("p_epoch"));
+    private static RoutineVariables assigning(String value) {
+        return RoutineVariables.in(tokens("BEGIN v := " + value + "; END", "postgresql"), Set.of("p_epoch"));
     }
 
     private static Tokens tokens(String sql, String dialect) {
-        return Lexer.tokens(SqlText.of(sql), Dialects.named(dialect));
+        return Lexer.tokens(SqlText.of(sql), DialectNames.named(dialect));
     }
 }

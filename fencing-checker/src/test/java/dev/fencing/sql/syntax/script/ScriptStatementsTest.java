@@ -1,9 +1,9 @@
-package dev.fencing.sql.script;
+package dev.fencing.sql.syntax.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.syntax.dialect.DialectNames;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how scripts are split into statements. A tilde represents a line break. */
-final class StatementsTest {
+final class ScriptStatementsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '¦', quoteCharacter = '°', textBlock = """
@@ -40,14 +40,14 @@ final class StatementsTest {
     @Test
     void onlyPlainWritesAreDataOnly() {
         assertThat(split("mysql", "INSERT INTO t VALUES (1); UPDATE t SET a = @b; DROP TABLE t; SELECT 1"))
-                .map(Statement::dataOnly)
+                .map(ScriptStatement::dataOnly)
                 .containsExactly(true, false, false, false);
     }
 
     @Test
     void gexecMarksTheStatementBeforeIt() {
         assertThat(split("postgresql", "SELECT 1; SELECT 2 \\gexec~SELECT 3"))
-                .map(Statement::rowsRun)
+                .map(ScriptStatement::rowsRun)
                 .containsExactly(false, true, false);
     }
 
@@ -58,7 +58,7 @@ final class StatementsTest {
                 .containsExactly(true, true, false);
     }
 
-    private static List<Statement> split(String dialect, String script) {
-        return Statements.split(SqlText.of(script.replace('~', '\n')), Dialects.named(dialect));
+    private static List<ScriptStatement> split(String dialect, String script) {
+        return ScriptStatements.split(SqlText.of(script.replace('~', '\n')), DialectNames.named(dialect));
     }
 }

@@ -1,15 +1,15 @@
-package dev.fencing.write.parse;
+package dev.fencing.sql.writes.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
+import dev.fencing.sql.syntax.dialect.DialectNames;
+import dev.fencing.sql.syntax.script.ScriptStatements;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -54,8 +54,8 @@ class WriteFinderTest {
     }
 
     private static List<Write> writes(String dialectName, String sql) {
-        Dialect dialect = Dialects.named(dialectName);
-        return Statements.split(SqlText.of(sql), dialect).stream()
+        Dialect dialect = DialectNames.named(dialectName);
+        return ScriptStatements.split(SqlText.of(sql), dialect).stream()
                 .flatMap(statement -> WriteFinder.parse(statement, dialect).writes().stream())
                 .toList();
     }

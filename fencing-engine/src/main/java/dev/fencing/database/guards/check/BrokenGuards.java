@@ -1,29 +1,29 @@
-package dev.fencing.guard.check;
+package dev.fencing.database.guards.check;
 
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardScript;
-import dev.fencing.guard.GuardState;
-import dev.fencing.guard.GuardVersion;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.ScriptedGuard;
-import dev.fencing.guard.ScriptedGuard.Cause;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardScript;
+import dev.fencing.database.guards.GuardState;
+import dev.fencing.database.guards.GuardVersion;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.guards.ScriptedGuard;
+import dev.fencing.database.guards.ScriptedGuard.Cause;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Migration;
+import dev.fencing.finding.Rule;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.report.GuardStatus;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Migration;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -61,11 +61,11 @@ public record BrokenGuards(CheckResult result, GuardStatus status) {
                 .collect(Collectors.toSet());
         Set<Finding> findings = new LinkedHashSet<>();
         Set<String> observed = new TreeSet<>();
-        for (List<Step> history : inputs.histories()) {
+        for (List<MigrationStep> history : inputs.histories()) {
             boolean varies = history.stream().anyMatch(step -> step.databases().isPresent());
             for (String dialect : varies ? GuardDialect.IDS : GuardDialect.IDS.subList(0, 1)) {
                 GuardState state = GuardState.after(Stream.concat(
-                                Step.on(dialect, history).stream().flatMap(step -> step.texts().stream()),
+                                MigrationStep.on(dialect, history).stream().flatMap(step -> step.texts().stream()),
                                 afterwards.stream())
                         .toList());
                 findings.addAll(refusingRequests(state, declarations, runOnce));

@@ -1,12 +1,12 @@
-package dev.fencing.guard.check;
+package dev.fencing.database.guards.check;
 
-import dev.fencing.guard.GuardScript;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.TableName;
+import dev.fencing.database.guards.GuardScript;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,14 +18,14 @@ import java.util.Optional;
  * @param observed whether the guards only observe so far
  * @param prepared whether the write runs at a later {@code EXECUTE}
  */
-public record Refused(
+public record GuardRefusal(
         String path,
         int start,
         int end,
         String kind,
         TableName table,
         Optional<StatementDigest> statement,
-        Refusal refusal,
+        RefusalReason refusal,
         Runner runner,
         boolean postgreSql,
         boolean observed,
@@ -50,9 +50,9 @@ public record Refused(
     }
 
     /** Combines the refusals of one statement on several databases. */
-    public static Finding finding(List<Refused> same, boolean ofTest) {
-        Refused first = same.get(0);
-        String when = same.stream().allMatch(Refused::observed) ? ", once they enforce" : "";
+    public static Finding finding(List<GuardRefusal> same, boolean ofTest) {
+        GuardRefusal first = same.get(0);
+        String when = same.stream().allMatch(GuardRefusal::observed) ? ", once they enforce" : "";
         Finding finding = Finding.of(
                 Rule.RefusedWrite,
                 new FileRange(first.path, first.start, first.end),
@@ -63,13 +63,14 @@ public record Refused(
     }
 
     /** Returns the remedies of these refusals, all in one file. */
-    public static String remedy(List<Refused> refusals, boolean ofTest) {
+    public static String remedy(List<GuardRefusal> refusals, boolean ofTest) {
         List<String> lines = new ArrayList<>();
-        if (ofTest && refusals.stream().anyMatch(each -> each.refusal == Refusal.UNMARKED)) {
+        if (ofTest && refusals.stream().anyMatch(each -> each.refusal == RefusalReason.UNMARKED)) {
             lines.add("In Spring Boot tests, setting fencing.test.allow-fixtures=true is enough.");
         }
-        refusals.stream().map(Refused::remedy).distinct().sorted().forEach(lines::add);
-        boolean shared = refusals.stream().map(Refused::postgreSql).distinct().count() > 1;
+        refusals.stream().map(GuardRefusal::remedy).distinct().sorted().forEach(lines::add);
+        boolean shared =
+                refusals.stream().map(GuardRefusal::postgreSql).distinct().count() > 1;
         if (shared && refusals.get(0).runner == Runner.FLYWAY) {
             lines.add("A file that these databases share cannot hold both. Put the lines into beforeEachMigrate.sql and"
                     + " afterEachMigrate.sql, in a Flyway location for each database.");

@@ -1,22 +1,22 @@
-package dev.fencing.guard.check;
+package dev.fencing.database.guards.check;
 
-import dev.fencing.guard.GuardState;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.check.Refused.Runner;
+import dev.fencing.database.guards.GuardState;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.guards.check.GuardRefusal.Runner;
+import dev.fencing.database.histories.MigrationCheck;
+import dev.fencing.finding.Migration;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.input.DialectByPath;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.file.Step;
-import dev.fencing.migration.check.MigrationCheck;
-import dev.fencing.rule.Migration;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.TableResolver;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.parse.TableNamePrefilter;
-import dev.fencing.schema.Schema;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.DeclaredTables;
+import dev.fencing.sqlrules.context.TableResolver;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.parse.TableNamePrefilter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -41,7 +41,7 @@ public final class GuardedRuns {
 
     /** @param javaWrites the writes that Java sources are allowed to make */
     public GuardedRuns(Inputs inputs, Declarations declarations, List<WriteSite> javaWrites) {
-        Schema schema = new MigrationCheck(inputs, new SqlChecker(declarations)).schema();
+        Schema schema = new MigrationCheck(inputs, new SqlRules(declarations)).schema();
         Set<String> names = new HashSet<>(TableResolver.relevantNames(new DeclaredTables(declarations), schema));
         names.addAll(SessionMarks.WORDS);
         names.addAll(List.of("trigger", "function", "commit"));
@@ -53,7 +53,7 @@ public final class GuardedRuns {
     }
 
     /** Runs a migration, and returns the session at its end. */
-    public GuardedSession migration(Step step, GuardState guards) {
+    public GuardedSession migration(MigrationStep step, GuardState guards) {
         GuardedSession session = run(step, step.texts(), guards);
         javaWrites.stream()
                 .filter(site -> step.javaFiles().contains(site.path())
@@ -65,12 +65,12 @@ public final class GuardedRuns {
     }
 
     /** Runs the undo migration or the rollback of a migration. */
-    public List<Refused> undo(Step step, GuardState guards) {
+    public List<GuardRefusal> undo(MigrationStep step, GuardState guards) {
         return run(step, step.undoing(), guards).refused();
     }
 
     /** Runs what can run again in a later deployment, wherever it stands in the history. */
-    public List<Refused> repeated(List<Step> history, GuardState guards) {
+    public List<GuardRefusal> repeated(List<MigrationStep> history, GuardState guards) {
         return history.stream()
                 .filter(this::repeats)
                 .flatMap(step -> migration(step, guards).refused().stream())
@@ -78,13 +78,13 @@ public final class GuardedRuns {
                 .toList();
     }
 
-    public boolean repeats(Step step) {
+    public boolean repeats(MigrationStep step) {
         return step.timing() == Migration.Timing.REPEATED;
     }
 
     /** Runs callbacks, seed data and other scripts, except those whose path names another database. */
-    public List<Refused> scripts(List<SqlSource> scripts, GuardState guards) {
-        List<Refused> refused = new ArrayList<>();
+    public List<GuardRefusal> scripts(List<SqlSource> scripts, GuardState guards) {
+        List<GuardRefusal> refused = new ArrayList<>();
         for (SqlSource script : scripts) {
             Runner runner = CALLBACK.matcher(script.path()).matches() ? Runner.FLYWAY : Runner.SCRIPT;
             GuardedSession session = new GuardedSession(tables, guards, runner);
@@ -97,11 +97,11 @@ public final class GuardedRuns {
     }
 
     /** Guards that must be removed stop only a migration that runs before their removal. */
-    public boolean keepsGuards(Refused write) {
+    public boolean keepsGuards(GuardRefusal write) {
         return tables.written(write.table()).stream().noneMatch(GuardedTable::requestsMayWrite);
     }
 
-    private GuardedSession run(Step step, List<SqlSource> texts, GuardState guards) {
+    private GuardedSession run(MigrationStep step, List<SqlSource> texts, GuardState guards) {
         boolean liquibase = step.isChangeSet();
         Runner runner = step.transactional()
                 ? (liquibase ? Runner.LIQUIBASE : Runner.FLYWAY)

@@ -1,28 +1,28 @@
-package dev.fencing.guard.check;
+package dev.fencing.database.guards.check;
 
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardState;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.ScriptedGuard;
-import dev.fencing.guard.check.Refused.Runner;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.rule.context.Modification;
-import dev.fencing.rule.context.TableResolver;
-import dev.fencing.rule.context.WrittenTable;
-import dev.fencing.rule.message.WriteKindNames;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.schema.Schema;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardState;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.guards.ScriptedGuard;
+import dev.fencing.database.guards.check.GuardRefusal.Runner;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
-import dev.fencing.write.Write;
-import dev.fencing.write.WriteScope;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sql.writes.WriteScope;
+import dev.fencing.sqlrules.context.DeclaredTables;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
+import dev.fencing.sqlrules.context.Modification;
+import dev.fencing.sqlrules.context.TableResolver;
+import dev.fencing.sqlrules.context.WrittenTable;
+import dev.fencing.sqlrules.message.WriteKindNames;
+import dev.fencing.sqlrules.parse.ParsedScript;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,13 +42,13 @@ public final class GuardedSession {
             Map<TableName, GuardedTable> guarded,
             TableResolver resolver,
             Schema schema,
-            IndirectWrites indirect,
-            IndirectWrites triggered) {
+            IndirectWriteFinder indirect,
+            IndirectWriteFinder triggered) {
 
         static Tables of(Declarations declarations, Schema schema) {
             DeclaredTables declared = new DeclaredTables(declarations);
             TableResolver resolver = new TableResolver(declared, List.of(), schema);
-            IndirectWrites indirect = IndirectWrites.in(schema, declared, resolver);
+            IndirectWriteFinder indirect = IndirectWriteFinder.in(schema, declared, resolver);
             return new Tables(
                     GuardedTable.of(declarations).stream()
                             .collect(Collectors.toMap(GuardedTable::name, Function.identity())),
@@ -69,7 +69,7 @@ public final class GuardedSession {
     private final Tables tables;
     private final Runner runner;
     private final SessionMarks marks;
-    private final List<Refused> refused = new ArrayList<>();
+    private final List<GuardRefusal> refused = new ArrayList<>();
     private final Map<String, List<Write>> prepared = new HashMap<>();
     private GuardState guards;
 
@@ -84,7 +84,7 @@ public final class GuardedSession {
         return guards;
     }
 
-    public List<Refused> refused() {
+    public List<GuardRefusal> refused() {
         return List.copyOf(refused);
     }
 
@@ -134,14 +134,14 @@ public final class GuardedSession {
             if (always && table.name().toString().equals(site.table())) {
                 guardOf(table)
                         .filter(guard -> !marks.isNonJobWriter(guard.function().isPresent()))
-                        .ifPresent(guard -> refused.add(new Refused(
+                        .ifPresent(guard -> refused.add(new GuardRefusal(
                                 site.path(),
                                 site.start(),
                                 site.start(),
                                 site.kind(),
                                 table.name(),
                                 Optional.empty(),
-                                Refusal.UNMARKED,
+                                RefusalReason.UNMARKED,
                                 Runner.JAVA,
                                 guard.function().isPresent(),
                                 observes(table),
@@ -158,8 +158,8 @@ public final class GuardedSession {
         for (GuardedTable table : reached(write, known.table())) {
             guardOf(table).ifPresent(guard -> {
                 boolean postgreSql = guard.function().isPresent();
-                Refusal.of(write, table, postgreSql, marks)
-                        .ifPresent(refusal -> refused.add(new Refused(
+                RefusalReason.of(write, table, postgreSql, marks)
+                        .ifPresent(refusal -> refused.add(new GuardRefusal(
                                 path,
                                 ParsedScript.start(at),
                                 ParsedScript.end(at),

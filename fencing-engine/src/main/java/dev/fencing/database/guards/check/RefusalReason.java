@@ -1,14 +1,14 @@
-package dev.fencing.guard.check;
+package dev.fencing.database.guards.check;
 
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.write.Assignment;
-import dev.fencing.write.Write;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.sql.writes.Assignment;
+import dev.fencing.sql.writes.Write;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Why guards refuse a write. A write whose outcome depends on the stored epochs has no such reason. */
-enum Refusal {
+enum RefusalReason {
     /** The session is not marked as a non-job writer. */
     UNMARKED,
     /** PostgreSQL's guards refuse {@code TRUNCATE} from everyone. */
@@ -16,7 +16,7 @@ enum Refusal {
     /** The statement sets the epoch back, or changes it as a non-job writer. */
     EPOCH;
 
-    static Optional<Refusal> of(Write.ToTable write, GuardedTable table, boolean postgreSql, SessionMarks marks) {
+    static Optional<RefusalReason> of(Write.ToTable write, GuardedTable table, boolean postgreSql, SessionMarks marks) {
         if (postgreSql && marks.skipsTriggers()) {
             return Optional.empty();
         }
@@ -80,7 +80,7 @@ enum Refusal {
         return write instanceof Write.Merge merge ? merge.branches().stream() : Stream.empty();
     }
 
-    private static Optional<Refusal> when(boolean condition, Refusal refusal) {
+    private static Optional<RefusalReason> when(boolean condition, RefusalReason refusal) {
         return condition ? Optional.of(refusal) : Optional.empty();
     }
 }

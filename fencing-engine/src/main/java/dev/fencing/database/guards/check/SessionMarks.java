@@ -1,4 +1,4 @@
-package dev.fencing.guard.check;
+package dev.fencing.database.guards.check;
 
 import dev.fencing.sql.Tokens;
 import java.util.HashMap;

@@ -1,5 +1,5 @@
 /** Finds the migrations and scripts that guards would refuse, or that break the guards. */
 @NullMarked
-package dev.fencing.guard.check;
+package dev.fencing.database.guards.check;
 
 import org.jspecify.annotations.NullMarked;

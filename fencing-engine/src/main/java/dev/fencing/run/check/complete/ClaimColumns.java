@@ -1,13 +1,13 @@
-package dev.fencing.driver.complete;
+package dev.fencing.run.check.complete;
 
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.schema.Column;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.Table;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.FrontEnd.Option;
+import dev.fencing.sql.schema.Column;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

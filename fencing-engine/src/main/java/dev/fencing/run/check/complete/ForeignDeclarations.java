@@ -1,16 +1,16 @@
-package dev.fencing.driver.complete;
+package dev.fencing.run.check.complete;
 
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.read.KotlinFiles;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.result.Results;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.check.read.KotlinFiles;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,7 +60,7 @@ public final class ForeignDeclarations {
                 .map(Finding::path)
                 .filter(KotlinFiles::isKotlin)
                 .collect(Collectors.toSet());
-        return Results.filter(result, each -> each.rule() != Rule.UnreadInput || !reported.contains(each.path()));
+        return ResultFilters.filter(result, each -> each.rule() != Rule.UnreadInput || !reported.contains(each.path()));
     }
 
     private static Stream<Finding> in(String path, String text, Set<String> declared, FrontEnd frontEnd) {

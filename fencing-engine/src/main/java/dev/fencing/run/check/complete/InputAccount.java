@@ -1,8 +1,10 @@
-package dev.fencing.driver.complete;
+package dev.fencing.run.check.complete;
 
-import dev.fencing.driver.read.KotlinFiles;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Coverage.Input;
@@ -10,12 +12,10 @@ import dev.fencing.report.Coverage.Kind;
 import dev.fencing.report.Coverage.Status;
 import dev.fencing.report.GuardStatus;
 import dev.fencing.report.Overrides;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.run.check.read.KotlinFiles;
 import dev.fencing.sql.Reading;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -131,7 +131,7 @@ final class InputAccount {
 
     private Set<String> sqlFiles() {
         Stream<SqlSource> texts = Stream.of(
-                        Step.textsOf(inputs.histories()), inputs.scripts().stream(), inputs.undoing().stream())
+                        MigrationStep.textsOf(inputs.histories()), inputs.scripts().stream(), inputs.undoing().stream())
                 .flatMap(each -> each);
         Stream<String> inJava =
                 inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.javaFiles().stream());
@@ -142,7 +142,7 @@ final class InputAccount {
     private Stream<Input> analysed() {
         Map<String, Set<String>> readings = new HashMap<>();
         Stream.of(
-                        Step.textsOf(inputs.histories()),
+                        MigrationStep.textsOf(inputs.histories()),
                         inputs.undoing().stream(),
                         inputs.scripts().stream(),
                         inputs.lookedUp().stream(),
@@ -162,7 +162,7 @@ final class InputAccount {
     }
 
     private Map<Kind, Integer> counts(List<String> unparsedSources, Set<String> excluded) {
-        Stream<SqlSource> migrations = Step.textsOf(inputs.histories());
+        Stream<SqlSource> migrations = MigrationStep.textsOf(inputs.histories());
         Stream<SqlSource> scripts = Stream.concat(inputs.scripts().stream(), inputs.undoing().stream());
         List<String> sources =
                 inputs.sources().stream().map(file -> file.path()).toList();

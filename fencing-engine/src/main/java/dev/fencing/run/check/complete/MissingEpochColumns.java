@@ -1,16 +1,16 @@
-package dev.fencing.driver.complete;
+package dev.fencing.run.check.complete;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Migration;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.schema.Schema;
-import dev.fencing.schema.Table;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Migration;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.schema.Table;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.SqlRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,7 +48,7 @@ public final class MissingEpochColumns {
                 .filter(site -> site.status() == WriteSite.Status.FENCED)
                 .map(WriteSite::table)
                 .collect(Collectors.toSet());
-        SqlChecker checker = new SqlChecker(declarations);
+        SqlRules checker = new SqlRules(declarations);
         IdentityHashMap<SqlSource, Schema> schemas = new IdentityHashMap<>();
         columns.forEach((name, column) -> {
             List<Table> definitions = new ArrayList<>(migrated.tables(name));

@@ -1,27 +1,27 @@
-package dev.fencing.driver.complete;
+package dev.fencing.run.check.complete;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.GuardState;
-import dev.fencing.guard.GuardVersion;
-import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.check.GuardedRuns;
-import dev.fencing.guard.check.GuardedSession;
-import dev.fencing.guard.check.Refused;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.database.guards.GuardState;
+import dev.fencing.database.guards.GuardVersion;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.guards.check.GuardRefusal;
+import dev.fencing.database.guards.check.GuardedRuns;
+import dev.fencing.database.guards.check.GuardedSession;
+import dev.fencing.database.migrations.PlainScriptTarget;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.FixKind;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.input.Inputs;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayLayout;
-import dev.fencing.migration.PlainScriptTarget;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.FixKind;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.result.Results;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.config.CheckConfig;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,7 +45,9 @@ import java.util.stream.Collectors;
  * @param ofErrors the refused writes that are errors already, by their path and start
  */
 public record RefusedWrites(
-        CheckResult result, Map<String, String> texts, Map<String, NavigableMap<Integer, List<Refused>>> ofErrors) {
+        CheckResult result,
+        Map<String, String> texts,
+        Map<String, NavigableMap<Integer, List<GuardRefusal>>> ofErrors) {
 
     /**
      * Matches the scripts that run without being asked for: Flyway's callbacks, and seed data of Boot and Hibernate.
@@ -79,7 +81,7 @@ public record RefusedWrites(
                 .filter(site ->
                         site.status() == WriteSite.Status.ALLOWED && site.path().endsWith(".java"))
                 .toList();
-        List<Refused> refused = new ArrayList<>(
+        List<GuardRefusal> refused = new ArrayList<>(
                 installed(inputs, new GuardedRuns(inputs, declarations, allowedInJava), inputs.scripts()));
         for (Inputs other : installing) {
             installed(other, new GuardedRuns(other, declarations, List.of()), inputs.scripts()).stream()
@@ -87,14 +89,15 @@ public record RefusedWrites(
                             && !other.texts().containsKey(each.path()))
                     .forEach(refused::add);
         }
-        Predicate<Refused> isError = each -> !violations
+        Predicate<GuardRefusal> isError = each -> !violations
                 .getOrDefault(each.path(), new TreeSet<>())
                 .subSet(each.start(), Math.max(each.start() + 1, each.end()))
                 .isEmpty();
-        Map<String, NavigableMap<Integer, List<Refused>>> ofErrors = refused.stream()
+        Map<String, NavigableMap<Integer, List<GuardRefusal>>> ofErrors = refused.stream()
                 .filter(isError)
                 .collect(Collectors.groupingBy(
-                        Refused::path, Collectors.groupingBy(Refused::start, TreeMap::new, Collectors.toList())));
+                        GuardRefusal::path,
+                        Collectors.groupingBy(GuardRefusal::start, TreeMap::new, Collectors.toList())));
         refused.removeIf(isError);
 
         Map<String, String> texts = new HashMap<>(inputs.texts());
@@ -110,7 +113,7 @@ public record RefusedWrites(
         return new RefusedWrites(
                 new CheckResult(
                         grouped(refused, each -> each.start() + " " + each.table() + " " + each.path()).stream()
-                                .map(same -> Refused.finding(
+                                .map(same -> GuardRefusal.finding(
                                         same, tests.contains(same.get(0).path())))
                                 .toList(),
                         List.of()),
@@ -120,11 +123,11 @@ public record RefusedWrites(
 
     /** Adds the guards' statements to each fix that asks for an allowance, which alone would fail at deployment. */
     CheckResult completeFixes(CheckResult checked) {
-        return Results.map(checked, this::completeFix);
+        return ResultFilters.map(checked, this::completeFix);
     }
 
     private Finding completeFix(Finding finding) {
-        NavigableMap<Integer, List<Refused>> byStart = ofErrors.get(finding.path());
+        NavigableMap<Integer, List<GuardRefusal>> byStart = ofErrors.get(finding.path());
         if (byStart == null || finding.fixKind() != FixKind.ALLOW_WRITE) {
             return finding;
         }
@@ -134,7 +137,7 @@ public record RefusedWrites(
                 .map(Map.Entry::getValue)
                 .filter(same ->
                         same.stream().anyMatch(each -> finding.start() < Math.max(each.start() + 1, each.end())))
-                .map(same -> "The guards would still refuse it. " + Refused.remedy(same, false))
+                .map(same -> "The guards would still refuse it. " + GuardRefusal.remedy(same, false))
                 .map(step -> finding.withFix(FixKind.ALLOW_WRITE, allowance.and(Fix.Caller.ANY, step)))
                 .orElse(finding);
     }
@@ -148,31 +151,31 @@ public record RefusedWrites(
             CheckConfig config, Declarations declarations, List<String> dialects, List<Path> written) {
         TestResources tests = new TestResources(config);
         Inputs main = LoadedModule.read(config);
-        List<Refused> refused = new ArrayList<>(afterNewGuards(config, main, declarations, dialects, written));
+        List<GuardRefusal> refused = new ArrayList<>(afterNewGuards(config, main, declarations, dialects, written));
         tests.read()
                 .ifPresent(all -> afterNewGuards(config, all, declarations, dialects, written).stream()
                         .filter(each -> tests.contains(each.path()))
                         .forEach(refused::add));
-        return grouped(refused, Refused::path).stream()
+        return grouped(refused, GuardRefusal::path).stream()
                 .map(same -> "Enforcing guards will refuse the writes to "
                         + same.stream()
                                 .map(each -> each.table().toString())
                                 .distinct()
                                 .collect(Collectors.joining(", "))
                         + " in " + same.get(0).path() + ".\n"
-                        + Refused.remedy(same, tests.contains(same.get(0).path())))
+                        + GuardRefusal.remedy(same, tests.contains(same.get(0).path())))
                 .toList();
     }
 
-    private static List<Refused> installed(Inputs inputs, GuardedRuns runs, List<SqlSource> scripts) {
-        List<Refused> refused = new ArrayList<>();
-        for (List<Step> history :
+    private static List<GuardRefusal> installed(Inputs inputs, GuardedRuns runs, List<SqlSource> scripts) {
+        List<GuardRefusal> refused = new ArrayList<>();
+        for (List<MigrationStep> history :
                 inputs.histories().stream().filter(RefusedWrites::hasGuards).toList()) {
             boolean varies = history.stream().anyMatch(step -> step.databases().isPresent());
             for (String dialect : varies ? GuardDialect.IDS : GuardDialect.IDS.subList(0, 1)) {
-                List<Step> steps = Step.on(dialect, history);
+                List<MigrationStep> steps = MigrationStep.on(dialect, history);
                 GuardState guards = GuardState.after(List.of());
-                for (Step step : steps.stream()
+                for (MigrationStep step : steps.stream()
                         .dropWhile(each -> !hasGuards(List.of(each)))
                         .toList()) {
                     GuardedSession session = runs.migration(step, guards);
@@ -198,7 +201,7 @@ public record RefusedWrites(
         return refused;
     }
 
-    private static List<Refused> afterNewGuards(
+    private static List<GuardRefusal> afterNewGuards(
             CheckConfig config, Inputs inputs, Declarations declarations, List<String> dialects, List<Path> written) {
         Map<Path, String> versions = inputs.tools().flyway().versions();
         Optional<String> version = written.stream()
@@ -211,12 +214,12 @@ public record RefusedWrites(
                         .isPresent())
                 .orElseGet(() -> tests.contains(text.path()));
         GuardedRuns runs = new GuardedRuns(inputs, declarations, List.of());
-        List<Refused> refused = new ArrayList<>();
+        List<GuardRefusal> refused = new ArrayList<>();
         for (String dialect : dialects) {
             GuardState guards =
                     GuardState.generated(GuardedTable.guardable(declarations), dialect, GuardVersion.CURRENT);
-            for (List<Step> history : inputs.histories()) {
-                List<Step> steps = Step.on(dialect, history);
+            for (List<MigrationStep> history : inputs.histories()) {
+                List<MigrationStep> steps = MigrationStep.on(dialect, history);
                 steps.stream()
                         .filter(step ->
                                 !runs.repeats(step) && step.texts().stream().anyMatch(isLater))
@@ -243,11 +246,11 @@ public record RefusedWrites(
         return inputs.sql().anyMatch(GuardState::mentionsGuard);
     }
 
-    private static boolean hasGuards(List<Step> history) {
+    private static boolean hasGuards(List<MigrationStep> history) {
         return history.stream().flatMap(step -> step.texts().stream()).anyMatch(GuardState::mentionsGuard);
     }
 
-    private static List<List<Refused>> grouped(List<Refused> all, Function<Refused, String> key) {
+    private static List<List<GuardRefusal>> grouped(List<GuardRefusal> all, Function<GuardRefusal, String> key) {
         return List.copyOf(all.stream()
                 .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
                 .values());

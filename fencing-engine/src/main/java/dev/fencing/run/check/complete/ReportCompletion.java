@@ -1,31 +1,31 @@
-package dev.fencing.driver.complete;
+package dev.fencing.run.check.complete;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.driver.find.ProgramCheck;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.DeclaredNames;
-import dev.fencing.driver.read.KotlinFiles;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
-import dev.fencing.guard.check.BrokenGuards;
+import dev.fencing.database.guards.check.BrokenGuards;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FaultKind;
 import dev.fencing.input.Inputs;
+import dev.fencing.input.java.JavaSources;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.OtherLanguages;
 import dev.fencing.report.Report;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FaultKind;
-import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.rule.check.UnreadPartCheck;
-import dev.fencing.rule.parse.DialectChooser;
-import dev.fencing.rule.result.Results;
-import dev.fencing.source.JavaSources;
+import dev.fencing.run.check.find.ProgramCheck;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.DeclaredNames;
+import dev.fencing.run.check.read.KotlinFiles;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.FrontEnd.Option;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.UnreadPart;
+import dev.fencing.sqlrules.check.UnreadPartCheck;
+import dev.fencing.sqlrules.parse.DialectChooser;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Completes what the check of a program has found in a module: what was not read, and what the guards will refuse. */
-public final class ModuleReports {
+public final class ReportCompletion {
 
     private final Build build;
     private final Program program;
@@ -47,7 +47,7 @@ public final class ModuleReports {
     /** A path may lead through the files of any module. */
     private final Map<String, String> texts = new HashMap<>();
 
-    public ModuleReports(Build build, Program program, LocalDate today) {
+    public ReportCompletion(Build build, Program program, LocalDate today) {
         this.build = build;
         this.program = program;
         this.sources = program.sources();
@@ -67,9 +67,9 @@ public final class ModuleReports {
         CheckConfig config = module.config();
         Inputs inputs = module.inputs().withoutScripts(module.overrides().excludedPaths());
         // The findings of old writes only serve to match a baseline.
-        CheckResult current = Results.filter(found.result(), each -> each.faultKind() != FaultKind.OLD_WRITE);
+        CheckResult current = ResultFilters.filter(found.result(), each -> each.faultKind() != FaultKind.OLD_WRITE);
         CheckResult old =
-                Results.filter(found.result(), each -> each.faultKind() == FaultKind.OLD_WRITE, site -> false);
+                ResultFilters.filter(found.result(), each -> each.faultKind() == FaultKind.OLD_WRITE, site -> false);
         InputAccount account = new InputAccount(
                 inputs,
                 current,
@@ -194,7 +194,7 @@ public final class ModuleReports {
                 && build.modules().stream()
                         .allMatch(each ->
                                 each.equals(module) || each.inputs().analysed().isEmpty())) {
-            throw new ConfigurationException(ModuleReports::noInput);
+            throw new ConfigurationException(ReportCompletion::noInput);
         }
     }
 

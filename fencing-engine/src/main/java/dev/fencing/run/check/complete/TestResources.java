@@ -1,13 +1,13 @@
-package dev.fencing.driver.complete;
+package dev.fencing.run.check.complete;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.DialectOption;
-import dev.fencing.driver.Encoding;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.DialectOption;
+import dev.fencing.run.config.Encoding;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

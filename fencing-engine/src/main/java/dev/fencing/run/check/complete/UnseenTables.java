@@ -1,10 +1,10 @@
-package dev.fencing.driver.complete;
+package dev.fencing.run.check.complete;
 
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.Misspellings;
-import dev.fencing.driver.read.TableMentions;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.run.check.read.TableMentions;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.Misspellings;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

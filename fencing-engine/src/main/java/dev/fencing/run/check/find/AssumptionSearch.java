@@ -1,14 +1,14 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.finding.FenceChoice;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Severity;
+import dev.fencing.input.java.JavaSources;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
-import dev.fencing.rule.FenceChoice;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Severity;
-import dev.fencing.rule.allowance.Explained;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.source.JavaSources;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.sqlrules.allowance.ExplainedFinding;
+import dev.fencing.sqlrules.context.ProtocolCollector;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +21,17 @@ import java.util.function.UnaryOperator;
  * Keeps the programs with errors that an assumption may settle, and checks one again only if the baseline leaves such
  * an error. It also applies the {@link FenceChoice} and the {@link DoneSetUp}.
  */
-public final class Explanations {
+public final class AssumptionSearch {
 
-    private final Map<Finding, Supplier<Optional<Function<Finding, Explained>>>> trials = new HashMap<>();
-    private final Map<ProgramCheck, Optional<Function<Finding, Explained>>> done = new HashMap<>();
+    private final Map<Finding, Supplier<Optional<Function<Finding, ExplainedFinding>>>> trials = new HashMap<>();
+    private final Map<ProgramCheck, Optional<Function<Finding, ExplainedFinding>>> done = new HashMap<>();
     private final FenceChoice fences = new FenceChoice();
     private final DoneSetUp setUp = new DoneSetUp();
     private boolean hasStoppedTrial;
 
     /** Returns whether the program must stay open. */
-    public boolean add(ProgramCheck check, Map<LoadedModule, ProgramCheck.Found> found, Optional<Protocols> shared) {
+    public boolean add(
+            ProgramCheck check, Map<LoadedModule, ProgramCheck.Found> found, Optional<ProtocolCollector> shared) {
         check.offerFences(fences);
         found.keySet().forEach(setUp::add);
         found.values().forEach(each -> fences.keepPredicates(each.result().sites()));
@@ -55,17 +56,17 @@ public final class Explanations {
     }
 
     private ReportedFinding withAssumptions(ReportedFinding reported) {
-        Supplier<Optional<Function<Finding, Explained>>> trial =
+        Supplier<Optional<Function<Finding, ExplainedFinding>>> trial =
                 trials.get(reported.fingerprint().finding());
         if (trial == null || reported.severity() != Severity.ERROR) {
             return reported;
         }
-        Optional<Function<Finding, Explained>> explanation = trial.get();
+        Optional<Function<Finding, ExplainedFinding>> explanation = trial.get();
         if (explanation.isEmpty()) {
             hasStoppedTrial = true;
             return reported;
         }
-        Explained result = explanation.get().apply(reported.finding());
+        ExplainedFinding result = explanation.get().apply(reported.finding());
         return reported.explained(result.finding(), result.offers());
     }
 }

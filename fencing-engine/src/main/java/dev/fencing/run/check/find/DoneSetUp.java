@@ -1,11 +1,11 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.database.migrations.LeaseTable;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.SetUpStep;
 import dev.fencing.input.Inputs;
-import dev.fencing.migration.LeaseTable;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.SetUpStep;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.config.FrontEnd;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,16 +1,16 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.JobStep;
+import dev.fencing.finding.Rule;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.report.Lines;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.ProtocolSteps;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.rule.survey.DeclaredSteps;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sqlrules.context.ProtocolCollector;
+import dev.fencing.sqlrules.context.ProtocolSteps;
+import dev.fencing.sqlrules.survey.DeclaredSteps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Collects the statements that the report draws for a claim table. */
-record DrawnSteps(Protocols protocols, ProtocolView view, Map<LoadedModule, CheckResult> found) {
+record DrawnSteps(ProtocolCollector protocols, ProtocolView view, Map<LoadedModule, CheckResult> found) {
 
     DeclaredSteps of(ClaimTable table) {
         List<JobStep> steps = new ArrayList<>(ProtocolSteps.of(protocols, table));

@@ -1,12 +1,12 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
-import dev.fencing.driver.read.SequenceEpochs;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.result.Results;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.run.check.read.SequenceEpochs;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ record FindingStages(
         Program program,
         List<MapperCheck.Result> mappers,
         Map<LoadedModule, CheckResult> sql,
-        NamedWrites named,
+        NamedWriteCollector named,
         Set<Finding> followed,
         IndirectCheck indirect,
         KotlinFindings kotlin,
@@ -80,7 +80,9 @@ record FindingStages(
 
     /** The unseen callers of a test kit are tests. */
     private CheckResult dropUnknownCallersOfTestKits(LoadedModule module, CheckResult result) {
-        return program.servesTests() ? Results.filter(result, each -> each.rule() != Rule.UnknownEntryPoint) : result;
+        return program.servesTests()
+                ? ResultFilters.filter(result, each -> each.rule() != Rule.UnknownEntryPoint)
+                : result;
     }
 
     private CheckResult applyKotlinComments(LoadedModule module, CheckResult result) {
@@ -105,6 +107,6 @@ record FindingStages(
 
     private static CheckResult in(LoadedModule module, CheckResult result) {
         Set<String> paths = module.sourcePaths();
-        return Results.filter(result, each -> paths.contains(each.path()), each -> paths.contains(each.path()));
+        return ResultFilters.filter(result, each -> paths.contains(each.path()), each -> paths.contains(each.path()));
     }
 }

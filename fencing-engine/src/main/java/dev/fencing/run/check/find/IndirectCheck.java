@@ -1,25 +1,25 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.Migration;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.schema.Schema;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.Migration;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
 import java.util.List;
 import java.util.Optional;
 
 /** Has the code that sets off a foreign key or a trigger reported, instead of the key or trigger itself. */
 public final class IndirectCheck {
 
-    private final IndirectWrites writes;
+    private final IndirectWriteFinder writes;
 
-    private IndirectCheck(IndirectWrites writes) {
+    private IndirectCheck(IndirectWriteFinder writes) {
         this.writes = writes;
     }
 
@@ -28,19 +28,18 @@ public final class IndirectCheck {
      *
      * @param schema the schema after their migrations
      */
-    public static IndirectCheck of(
-            List<LoadedModule> modules, Declarations declared, SqlChecker checker, Schema schema) {
+    public static IndirectCheck of(List<LoadedModule> modules, Declarations declared, SqlRules checker, Schema schema) {
         if (declared.fenced().stream().allMatch(FencedTable::hasEpochColumn)
                 || modules.stream().allMatch(each -> each.inputs().sources().isEmpty())) {
-            return new IndirectCheck(IndirectWrites.NONE);
+            return new IndirectCheck(IndirectWriteFinder.NONE);
         }
         // Nothing tells in which order scripts run, but a key or a trigger in any of them may be in the database.
         List<Migration> scripts = modules.stream()
                 .flatMap(module -> module.inputs().scripts().stream())
                 .map(script -> new Migration(script.path(), List.of(script)))
                 .toList();
-        SqlChecker migrated = checker.withSchema(schema);
-        IndirectWrites writes = migrated.indirect();
+        SqlRules migrated = checker.withSchema(schema);
+        IndirectWriteFinder writes = migrated.indirect();
         return new IndirectCheck(
                 scripts.isEmpty()
                         ? writes
@@ -53,7 +52,7 @@ public final class IndirectCheck {
         return writes.isEmpty();
     }
 
-    SqlChecker inform(SqlChecker checker) {
+    SqlRules inform(SqlRules checker) {
         return writes.isEmpty() ? checker : checker.knowing(writes);
     }
 

@@ -1,14 +1,14 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.read.KotlinFiles;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.run.check.read.KotlinFiles;
+import dev.fencing.run.check.read.LoadedModule;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.syntax.StatementDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

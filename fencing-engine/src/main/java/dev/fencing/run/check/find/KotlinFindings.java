@@ -1,14 +1,14 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CallPaths.Place;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.source.KotlinCompilation.Decompiled;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CallPaths.Place;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.input.java.KotlinCompilation.Decompiled;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -66,8 +66,8 @@ public final class KotlinFindings {
         return new CheckResult(List.copyOf(findings.values()), sites);
     }
 
-    EntryPoint moved(EntryPoint entry) {
-        return new EntryPoint(
+    ReportedEntryPoint moved(ReportedEntryPoint entry) {
+        return new ReportedEntryPoint(
                 entry.table(),
                 entry.name(),
                 entry.kind(),

@@ -1,31 +1,31 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
+import dev.fencing.finding.Bindings;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.Provenance;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.input.java.JavaSources;
 import dev.fencing.input.mybatis.MapperStatement;
-import dev.fencing.rule.Bindings;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.allowance.SharedAllowances;
-import dev.fencing.rule.check.JobStatements;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.check.UpdateCountRules;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.result.ResultMerger;
-import dev.fencing.rule.result.Results;
-import dev.fencing.rule.result.UnprovedWrites;
-import dev.fencing.source.JavaSources;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
-import dev.fencing.write.Write;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sql.writes.Write;
+import dev.fencing.sqlrules.allowance.SharedAllowances;
+import dev.fencing.sqlrules.check.JobStatements;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.check.UpdateCountRules;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.result.ResultFilters;
+import dev.fencing.sqlrules.result.ResultMerger;
+import dev.fencing.sqlrules.result.UnprovedWrites;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class MapperCheck {
     private static final Set<Rule> NEED_EPOCH =
             EnumSet.of(Rule.MissingEpochPredicate, Rule.EpochNotFromClaim, Rule.EpochNotAdvanced);
 
-    private final SqlChecker checker;
+    private final SqlRules checker;
     private final UpdateCountRules updateCounts;
     private final JobStatements jobStatements;
     private final Map<String, JavaPlace> methods;
@@ -82,7 +82,7 @@ final class MapperCheck {
      * @param checkedTypes the types whose callers are checked with this module
      */
     MapperCheck(
-            SqlChecker checker,
+            SqlRules checker,
             Declarations declarations,
             Map<String, JavaPlace> methods,
             Set<String> checkedTypes,
@@ -178,7 +178,7 @@ final class MapperCheck {
             List<Result> mappers,
             BiFunction<String, String, List<CallPaths.Entry>> jobs,
             JavaSources sources) {
-        return Results.map(found, finding -> {
+        return ResultFilters.map(found, finding -> {
             Place place = new Place(finding.path(), finding.start());
             List<String> ids = mappers.stream()
                     .flatMap(each -> each.ids().getOrDefault(place, Set.of()).stream())
@@ -203,7 +203,7 @@ final class MapperCheck {
                     .map(each -> new CallPaths.Place(method.type(), method.member(), texts.apply(each.path()), each))
                     .toList();
         };
-        return Results.map(
+        return ResultFilters.map(
                 java,
                 each -> each.evidence()
                         .paths()
@@ -258,7 +258,7 @@ final class MapperCheck {
     private CheckResult withoutMethod(MapperStatement statement, CheckResult found) {
         String fix = "The interface does not declare " + statement.method() + ". Declare that method, so that its"
                 + " callers are checked.";
-        return Results.map(
+        return ResultFilters.map(
                 found,
                 each -> jobStatements.needsJob(new CheckResult(List.of(each), List.of()))
                         ? each.saying(each.message(), fix)
@@ -310,6 +310,6 @@ final class MapperCheck {
      * findings that ask for an epoch therefore become {@code UnfencedWrite}.
      */
     private static CheckResult asUnfencedWrites(CheckResult found) {
-        return Results.map(found, each -> NEED_EPOCH.contains(each.rule()) ? each.as(Rule.UnfencedWrite) : each);
+        return ResultFilters.map(found, each -> NEED_EPOCH.contains(each.rule()) ? each.as(Rule.UnfencedWrite) : each);
     }
 }

@@ -1,24 +1,24 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.read.LoadedModule;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Indirection;
+import dev.fencing.finding.NamedWrite;
+import dev.fencing.finding.NamedWrite.Kind;
+import dev.fencing.finding.NamedWrite.Name;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.input.Inputs;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Indirection;
-import dev.fencing.rule.NamedWrite;
-import dev.fencing.rule.NamedWrite.Kind;
-import dev.fencing.rule.NamedWrite.Name;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.JobStatements;
-import dev.fencing.rule.parse.ParsedScript;
-import dev.fencing.rule.result.Results;
-import dev.fencing.schema.Definition;
-import dev.fencing.schema.SchemaChange;
+import dev.fencing.run.check.read.LoadedModule;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.Tokens;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.SchemaChange;
+import dev.fencing.sql.schema.StoredDefinition;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.JobStatements;
+import dev.fencing.sqlrules.parse.ParsedScript;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /**
  * Names the writes in routines, mappers, properties and scripts, so that they are reported where Java code runs them.
  */
-final class NamedWrites {
+final class NamedWriteCollector {
 
     private static final Set<String> ROW_WRITES = Set.of("INSERT", "UPDATE", "DELETE", "MERGE", "UPSERT", "REPLACE");
     private static final Pattern COMMIT = Pattern.compile("(?i)(?<!\\bON )\\bCOMMIT\\b");
@@ -61,7 +61,8 @@ final class NamedWrites {
      */
     private final Set<Name> runInDatabase = new HashSet<>();
 
-    NamedWrites(Map<LoadedModule, List<CheckResult>> results, Declarations declarations, Set<String> mapperMethods) {
+    NamedWriteCollector(
+            Map<LoadedModule, List<CheckResult>> results, Declarations declarations, Set<String> mapperMethods) {
         this.modules = List.copyOf(results.keySet());
         results.forEach((module, found) -> found.forEach(result -> {
             Map<String, Finding> findings = new HashMap<>();
@@ -113,7 +114,7 @@ final class NamedWrites {
                 .collect(Collectors.toSet());
         return gone.isEmpty()
                 ? result
-                : Results.filter(
+                : ResultFilters.filter(
                         result,
                         each -> !gone.contains(each),
                         each -> !places.contains(key(each.path(), each.start(), each.table())));
@@ -141,7 +142,7 @@ final class NamedWrites {
                 .toList();
         if (!around.isEmpty()) {
             return around.stream()
-                    .flatMap(NamedWrites::routines)
+                    .flatMap(NamedWriteCollector::routines)
                     .flatMap(each -> callers.computeIfAbsent(each, this::withCallers).stream())
                     .collect(Collectors.toSet());
         } else if (inputs.scripts().stream().anyMatch(each -> each.path().equals(site.path()))) {
@@ -200,7 +201,7 @@ final class NamedWrites {
     private static Stream<String> routines(ParsedScript.Step step) {
         return step.defines().stream()
                 .map(SchemaChange.Define::definition)
-                .filter(each -> each.kind() == Definition.Kind.ROUTINE
+                .filter(each -> each.kind() == StoredDefinition.Kind.ROUTINE
                         && step.statement().tokens().is(0, "CREATE"))
                 .map(each -> each.name().name());
     }

@@ -1,36 +1,36 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.Progress;
-import dev.fencing.driver.read.Build;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
-import dev.fencing.driver.read.SequenceEpochs;
-import dev.fencing.guard.ScriptedGuard;
+import dev.fencing.database.guards.ScriptedGuard;
+import dev.fencing.database.histories.MigrationCheck;
+import dev.fencing.database.migrations.LeaseTable;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FenceChoice;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.JobStep;
+import dev.fencing.finding.NamedWrite;
+import dev.fencing.finding.ReportedEntryPoint;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.config.Setting;
+import dev.fencing.input.java.JavaSources;
 import dev.fencing.input.mybatis.MapperStatement;
-import dev.fencing.migration.LeaseTable;
-import dev.fencing.migration.check.MigrationCheck;
-import dev.fencing.report.Counted;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.EntryPoint;
-import dev.fencing.rule.FenceChoice;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.JobStep;
-import dev.fencing.rule.NamedWrite;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.allowance.Explained;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.context.Protocols;
-import dev.fencing.rule.result.ResultMerger;
-import dev.fencing.schema.Schema;
-import dev.fencing.source.JavaSources;
+import dev.fencing.report.CountPhrases;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.run.check.read.SequenceEpochs;
+import dev.fencing.run.config.Progress;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.allowance.ExplainedFinding;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.context.ProtocolCollector;
+import dev.fencing.sqlrules.result.ResultMerger;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,7 +55,7 @@ public final class ProgramCheck {
      *
      * @param schema the schema after the module's own migrations
      */
-    public record Found(CheckResult result, List<EntryPoint> entryPoints, Schema schema) {}
+    public record Found(CheckResult result, List<ReportedEntryPoint> entryPoints, Schema schema) {}
 
     private final Program program;
     private final List<LoadedModule> group;
@@ -66,7 +66,7 @@ public final class ProgramCheck {
     private final SharedWork work;
     private final boolean isTrial;
     private final boolean acceptsAll;
-    private Optional<Protocols> last = Optional.empty();
+    private Optional<ProtocolCollector> last = Optional.empty();
     private final Map<LoadedModule, Schema> schemas = new HashMap<>();
 
     /** The findings of the last pass, at the places that the analysis knows. The stages move those of Kotlin. */
@@ -80,7 +80,7 @@ public final class ProgramCheck {
         int files = program.read().stream()
                 .mapToInt(each -> each.inputs().sources().size())
                 .sum();
-        progress.now("parsing " + Counted.of(files, "source file"));
+        progress.now("parsing " + CountPhrases.of(files, "source file"));
         this.program = program;
         this.group = build.inGroup(program.tableGroup());
         this.sources = program.sources();
@@ -106,20 +106,20 @@ public final class ProgramCheck {
     }
 
     /** Checks a program. Unless its claim tables are shared with others, it has all of their statements. */
-    public Map<LoadedModule, Found> run(Optional<Protocols> shared) {
+    public Map<LoadedModule, Found> run(Optional<ProtocolCollector> shared) {
         if (shared.isPresent()) {
             return run(shared.get());
         }
-        Protocols protocols = new Protocols(declarations, false);
+        ProtocolCollector protocols = new ProtocolCollector(declarations, false);
         Map<LoadedModule, Found> found = run(protocols);
         return protocols.settle() ? run(protocols) : found;
     }
 
     /** Makes one pass over a program, whose statements belong to protocols that the caller settles. */
-    public Map<LoadedModule, Found> run(Protocols protocols) {
+    public Map<LoadedModule, Found> run(ProtocolCollector protocols) {
         last = Optional.of(protocols);
         EpochCounters counters = counters();
-        SqlChecker checker = new SqlChecker(declarations, today).withCounters(counters);
+        SqlRules checker = new SqlRules(declarations, today).withCounters(counters);
         progress.now("reading the schema from migrations");
         for (LoadedModule module : program.judged()) {
             schemas.computeIfAbsent(module, key -> new MigrationCheck(module.inputs(), checker).schema());
@@ -139,7 +139,7 @@ public final class ProgramCheck {
         return found;
     }
 
-    private SharedWork.Known known(SqlChecker checker, EpochCounters counters) {
+    private SharedWork.Known known(SqlRules checker, EpochCounters counters) {
         SharedWork.Known known = work.of(program, declarations, counters, () -> {
             Schema shared = sharedSchema(checker);
             return new SharedWork.Known(shared, IndirectCheck.of(program.read(), declarations, checker, shared));
@@ -191,7 +191,7 @@ public final class ProgramCheck {
     }
 
     /** Checks the program again, with every premise granted. */
-    Optional<Function<Finding, Explained>> trial(List<Finding> before, Optional<Protocols> shared) {
+    Optional<Function<Finding, ExplainedFinding>> trial(List<Finding> before, Optional<ProtocolCollector> shared) {
         return sources.trial(
                 before,
                 assuming -> findings(new ProgramCheck(this, assuming).run(shared)),
@@ -214,7 +214,7 @@ public final class ProgramCheck {
     }
 
     /** Java code runs on the schema that the migrations of all modules leave. */
-    private Schema sharedSchema(SqlChecker checker) {
+    private Schema sharedSchema(SqlRules checker) {
         Schema schema = Schema.unknown();
         boolean isFirst = true;
         for (LoadedModule module : program.read()) {
@@ -227,12 +227,12 @@ public final class ProgramCheck {
         return schema;
     }
 
-    private Map<LoadedModule, Found> check(SqlChecker checker, SharedWork.Known known) {
+    private Map<LoadedModule, Found> check(SqlRules checker, SharedWork.Known known) {
         IndirectCheck indirect = known.indirect();
         Map<String, JavaPlace> methods = statements().findAny().isEmpty() ? Map.of() : sources.mapperMethods();
         Map<LoadedModule, List<CheckResult>> results = new LinkedHashMap<>();
         List<MapperCheck.Result> mappers = new ArrayList<>();
-        SqlChecker ofCode = indirect.inform(checker.withSchema(known.schema()));
+        SqlRules ofCode = indirect.inform(checker.withSchema(known.schema()));
         if (!methods.isEmpty() && !declarations.claims().isEmpty()) {
             sources.followLocks(
                     declarations,
@@ -242,7 +242,7 @@ public final class ProgramCheck {
                     MapperStatement.unreliable(statements().toList()));
         }
         for (LoadedModule module : program.judged()) {
-            SqlChecker afterwards = indirect.inform(checker.withSchema(schema(module)));
+            SqlRules afterwards = indirect.inform(checker.withSchema(schema(module)));
             MapperCheck.Result own = new MapperCheck(
                             afterwards, declarations, methods, sources.checkedTypes(), sources::runsOnlyInJobs)
                     .check(module.inputs().statements(), List.of());
@@ -260,7 +260,8 @@ public final class ProgramCheck {
                 .check(List.of(), otherStatements(known));
         known.unrelated().addAll(others.unrelated());
         mappers.add(others);
-        NamedWrites named = new NamedWrites(sources.size() == 0 ? Map.of() : results, declarations, methods.keySet());
+        NamedWriteCollector named =
+                new NamedWriteCollector(sources.size() == 0 ? Map.of() : results, declarations, methods.keySet());
         JavaSources.Checked java = java(ofCode, mappers, named.all());
         KotlinFindings kotlin = new KotlinFindings(program);
         Map<LoadedModule, CheckResult> sql = new LinkedHashMap<>();
@@ -293,7 +294,8 @@ public final class ProgramCheck {
         CheckResult listed = sources.withUnleasedJobs(java.result());
         stages.apply(listed.and(counters.result()).and(refused)).forEach((module, result) -> {
             Set<String> paths = module.sourcePaths();
-            List<EntryPoint> entryPoints = Stream.concat(java.entryPoints().stream(), counters.entryPoints().stream())
+            List<ReportedEntryPoint> entryPoints = Stream.concat(
+                            java.entryPoints().stream(), counters.entryPoints().stream())
                     .filter(each -> paths.contains(each.path()))
                     .map(kotlin::moved)
                     .toList();
@@ -304,12 +306,12 @@ public final class ProgramCheck {
 
     /** @param afterwards a checker that knows the schema after the module's migrations */
     private List<CheckResult> otherThanJava(
-            LoadedModule module, SqlChecker checker, SqlChecker afterwards, CheckResult mappers) {
+            LoadedModule module, SqlRules checker, SqlRules afterwards, CheckResult mappers) {
         Inputs inputs = module.inputs().withoutScripts(module.overrides().excludedPaths());
         List<CheckResult> results = new ArrayList<>();
         progress.now("checking migrations");
         results.add(migrations(module, checker)
-                .sql(ScriptCheck.of(
+                .sql(ScriptFileCheck.of(
                         inputs.scripts(),
                         afterwards,
                         progress.counting("script", inputs.scripts().size()))));
@@ -321,7 +323,7 @@ public final class ProgramCheck {
         return results;
     }
 
-    private JavaSources.Checked java(SqlChecker checker, List<MapperCheck.Result> mappers, List<NamedWrite> named) {
+    private JavaSources.Checked java(SqlRules checker, List<MapperCheck.Result> mappers, List<NamedWrite> named) {
         Set<String> withUpdateCount = new HashSet<>();
         Map<String, List<TableName>> leftToCallers = new HashMap<>();
         for (MapperCheck.Result each : mappers) {
@@ -383,7 +385,7 @@ public final class ProgramCheck {
         return schemas.getOrDefault(module, Schema.unknown());
     }
 
-    private MigrationCheck migrations(LoadedModule module, SqlChecker checker) {
+    private MigrationCheck migrations(LoadedModule module, SqlRules checker) {
         return new MigrationCheck(module.inputs(), checker, module.config().dialect(), leaseTable(module));
     }
 

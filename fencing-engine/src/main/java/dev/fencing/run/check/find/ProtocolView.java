@@ -1,9 +1,9 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Lines;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the protocols of claim tables need to know about the files of a build. */
-final class ProtocolView {
+public final class ProtocolView {
 
     private final Program program;
     private final List<LoadedModule> group;
@@ -21,13 +21,13 @@ final class ProtocolView {
     private @Nullable KotlinFindings kotlin;
 
     /** @param group the modules that use the program's database */
-    ProtocolView(Program program, List<LoadedModule> group) {
+    public ProtocolView(Program program, List<LoadedModule> group) {
         this.program = program;
         this.group = group;
     }
 
     /** Returns the line of an offset that the analysis has seen. */
-    int line(String path, int offset) {
+    public int line(String path, int offset) {
         if (kotlin == null) {
             kotlin = new KotlinFindings(program);
         }

@@ -1,26 +1,26 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.read.Baselines;
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
-import dev.fencing.guard.GuardMode;
-import dev.fencing.guard.GuardState;
-import dev.fencing.guard.GuardedTable;
+import dev.fencing.database.guards.GuardMode;
+import dev.fencing.database.guards.GuardState;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.migrations.GuardChanges;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.FileRange;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.input.java.JavaSources;
 import dev.fencing.input.mybatis.MapperStatement;
-import dev.fencing.migration.GuardChanges;
-import dev.fencing.report.Counted;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FileRange;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Fix;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.result.UnmarkedWriters;
-import dev.fencing.source.JavaSources;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.Declarations;
+import dev.fencing.report.CountPhrases;
+import dev.fencing.run.check.read.BaselineLookup;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.result.UnmarkedWriters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -155,7 +155,7 @@ record RefusedCode(Program program, List<LoadedModule> group, List<MapperStateme
                 new FileRange(first.path(), first.start(), first.start()),
                 Optional.of(table),
                 "The guards of " + table + " will refuse these writes" + (enforces ? "" : ", once they enforce") + ": "
-                        + Counted.list(writes, LISTED) + ".",
+                        + CountPhrases.list(writes, LISTED) + ".",
                 Fix.of(String.join("\n", remedy)));
         // A baseline that accepts the finding does not accept a further write.
         return finding.about(
@@ -182,9 +182,9 @@ record RefusedCode(Program program, List<LoadedModule> group, List<MapperStateme
     private Set<String> baselinedTables() {
         try {
             return program.checked().stream()
-                    .map(module -> Baselines.target(module.config()))
+                    .map(module -> BaselineLookup.target(module.config()))
                     .distinct()
-                    .flatMap(file -> Baselines.readMerged(file).entries().stream())
+                    .flatMap(file -> BaselineLookup.readMerged(file).entries().stream())
                     .map(BaselineEntry::table)
                     .collect(Collectors.toSet());
         } catch (ConfigurationException unreadable) {

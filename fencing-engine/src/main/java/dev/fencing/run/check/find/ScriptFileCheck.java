@@ -1,12 +1,12 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.allowance.SharedAllowances;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.CommentStyle;
-import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.finding.CheckResult;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sqlrules.allowance.SharedAllowances;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.CommentStyle;
+import dev.fencing.sqlrules.context.SqlOrigin;
 import java.util.List;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Checks scripts of SQL, and the statements that scripts of other languages pass to a client. */
-final class ScriptCheck {
+final class ScriptFileCheck {
 
     /** Scripts in languages whose drivers bind values. */
     private static final Pattern BINDING = Pattern.compile("\\.(?:py|rb|pl)$");
@@ -25,9 +25,9 @@ final class ScriptCheck {
     /** Checking large scripts at the same time would multiply the heap needed. */
     private static final int LONGEST_IN_PARALLEL = 1_000_000;
 
-    private ScriptCheck() {}
+    private ScriptFileCheck() {}
 
-    static CheckResult of(List<SqlSource> scripts, SqlChecker checker, Consumer<String> progress) {
+    static CheckResult of(List<SqlSource> scripts, SqlRules checker, Consumer<String> progress) {
         Function<SqlSource, CheckResult> check = script -> {
             progress.accept(script.path());
             return of(script, checker);
@@ -52,7 +52,7 @@ final class ScriptCheck {
         return ForkJoinTask.invokeAll(tasks).stream().map(ForkJoinTask::join).toList();
     }
 
-    private static CheckResult of(SqlSource script, SqlChecker checker) {
+    private static CheckResult of(SqlSource script, SqlRules checker) {
         boolean binds = SqlFiles.hasSqlExtension(script.path())
                 || BINDING.matcher(script.path()).find();
         CommentStyle style = isOneLineCommand(script) ? CommentStyle.SHELL : CommentStyle.SQL;

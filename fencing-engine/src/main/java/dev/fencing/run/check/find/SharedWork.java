@@ -1,12 +1,12 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
-import dev.fencing.driver.read.LoadedModule;
-import dev.fencing.driver.read.Program;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.mybatis.MapperStatement;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.schema.Schema;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.check.read.Program;
+import dev.fencing.sql.schema.Schema;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.context.EpochCounters;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.input.format.TemplateGroup;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.result.Results;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -34,7 +34,7 @@ final class TemplateStatements {
                         result.findings().stream().map(Finding::path),
                         result.sites().stream().map(WriteSite::path))
                 .collect(Collectors.toSet());
-        return Results.filter(
+        return ResultFilters.filter(
                 result,
                 finding -> finding.rule() != Rule.UnverifiableSql
                         || concerned.contains(group(finding, texts))

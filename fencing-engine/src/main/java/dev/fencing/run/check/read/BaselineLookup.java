@@ -1,13 +1,13 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineException;
 import dev.fencing.baseline.BaselineFile;
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.driver.Locations;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.FrontEnd.Option;
+import dev.fencing.run.config.InputPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,21 +15,21 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds a module's baseline: the configured file, or else the nearest default file up to the root of the build. */
-public final class Baselines {
+public final class BaselineLookup {
 
-    private Baselines() {}
+    private BaselineLookup() {}
 
     /** Returns the file to read. A configured one must exist. */
     public static Path source(CheckConfig config) {
         return config.baseline()
-                .map(name -> Locations.existing(config.frontEnd().name(Option.BASELINE), name, config))
+                .map(name -> InputPaths.existing(config.frontEnd().name(Option.BASELINE), name, config))
                 .orElseGet(() -> nearest(config));
     }
 
     /** Returns the file to write. */
     public static Path target(CheckConfig config) {
         return config.baseline()
-                .map(name -> Locations.resolved(config.frontEnd().name(Option.BASELINE), name, config.folder()))
+                .map(name -> InputPaths.resolved(config.frontEnd().name(Option.BASELINE), name, config.folder()))
                 .orElseGet(() -> nearest(config));
     }
 

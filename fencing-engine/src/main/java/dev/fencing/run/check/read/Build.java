@@ -1,11 +1,11 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.TableIndexes;
-import dev.fencing.source.KotlinCompilation;
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
+import dev.fencing.input.java.KotlinCompilation;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ExternalDeclarations;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -133,7 +133,7 @@ public final class Build implements AutoCloseable {
                 all = all.and(other.annotated());
             }
         }
-        return TableIndexes.of(program.own().stream()
+        return ExternalDeclarations.of(program.own().stream()
                         .map(each -> each.config().declaring())
                         .toList())
                 .and(all);

@@ -1,17 +1,17 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.driver.Misspellings;
 import dev.fencing.input.Inputs;
-import dev.fencing.input.file.Step;
+import dev.fencing.input.file.MigrationStep;
 import dev.fencing.input.names.RealNames;
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.EntityName;
-import dev.fencing.table.Naming;
-import dev.fencing.table.TableName;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.FrontEnd.Option;
+import dev.fencing.run.config.Misspellings;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.EntityName;
+import dev.fencing.sql.tables.Naming;
+import dev.fencing.sql.tables.TableName;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -235,7 +235,7 @@ public final class DeclaredNames {
         });
     }
 
-    private Set<TableName> created(Set<String> names, Function<Inputs, List<List<Step>>> histories) {
+    private Set<TableName> created(Set<String> names, Function<Inputs, List<List<MigrationStep>>> histories) {
         return inputs().flatMap(each ->
                         new RealNames(each.names(), Declarations.none()).created(names, histories.apply(each)).stream())
                 .collect(Collectors.toSet());

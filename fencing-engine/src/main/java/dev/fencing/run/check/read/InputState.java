@@ -1,8 +1,8 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.input.Inputs;
-import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.driver.ConfigurationException;
-import dev.fencing.driver.ModuleConfig;
 import dev.fencing.input.format.TextFile;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ModuleConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.FrontEnd;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.check.UnreadPart;
-import dev.fencing.source.KotlinCompilation;
-import dev.fencing.source.KotlinCompilation.Decompiled;
+import dev.fencing.input.java.KotlinCompilation;
+import dev.fencing.input.java.KotlinCompilation.Decompiled;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.FrontEnd;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sqlrules.check.UnreadPart;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,19 +1,19 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.DialectOption;
-import dev.fencing.driver.FrontEnd;
-import dev.fencing.driver.FrontEnd.Option;
-import dev.fencing.driver.Locations;
-import dev.fencing.driver.ModuleConfig;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.format.TextFile;
+import dev.fencing.input.java.KotlinCompilation;
 import dev.fencing.report.Overrides;
-import dev.fencing.source.KotlinCompilation;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.DialectOption;
+import dev.fencing.run.config.FrontEnd;
+import dev.fencing.run.config.FrontEnd.Option;
+import dev.fencing.run.config.InputPaths;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -53,11 +53,11 @@ public final class LoadedModule {
     }
 
     static Inputs read(CheckConfig config, boolean expandsMappers) {
-        List<Location> locations = Locations.of(config);
+        List<Location> locations = InputPaths.of(config);
         return new InputReader(
                         config.newLedger(),
                         DialectOption.of(config.dialect(), config.declaring().drivers()),
-                        Baselines.configured(config))
+                        BaselineLookup.configured(config))
                 .read(locations, expandsMappers);
     }
 

@@ -1,6 +1,6 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.budget.Worklist;
+import dev.fencing.java.budget.Worklist;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

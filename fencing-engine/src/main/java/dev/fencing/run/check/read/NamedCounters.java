@@ -1,16 +1,16 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.driver.Shown;
-import dev.fencing.guard.GuardedTable;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.database.migrations.CounterChanges;
+import dev.fencing.database.migrations.LeaseTable;
+import dev.fencing.database.migrations.PendingChanges;
 import dev.fencing.input.MigrationTools;
 import dev.fencing.input.config.Setting;
-import dev.fencing.input.file.Step;
-import dev.fencing.migration.Changes;
-import dev.fencing.migration.CounterChanges;
-import dev.fencing.migration.LeaseTable;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.source.JavaSources;
-import dev.fencing.table.TableName;
+import dev.fencing.input.file.MigrationStep;
+import dev.fencing.input.java.JavaSources;
+import dev.fencing.run.config.ShownText;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.EpochCounters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -117,12 +117,13 @@ public record NamedCounters(
      *
      * @param elsewhere the declared tables that other migrations create
      */
-    public List<String> steps(Changes changes, List<List<Step>> histories, List<GuardedTable> elsewhere) {
+    public List<String> steps(
+            PendingChanges changes, List<List<MigrationStep>> histories, List<GuardedTable> elsewhere) {
         List<String> steps = new ArrayList<>();
         for (Setting setting : unresolved) {
             steps.add(
                     setting.origin().file().path() + " sets fencing.runtime.shared-counter to '"
-                            + Shown.of(setting.withDefaults())
+                            + ShownText.of(setting.withDefaults())
                             + "', which is not a plain name, so no counter was created. Unless it exists, write a name or give the variable a default, and run this again.");
         }
         ofClaims.stream()

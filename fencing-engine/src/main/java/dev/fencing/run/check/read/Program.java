@@ -1,16 +1,16 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.driver.CheckConfig;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.TextFile;
+import dev.fencing.input.java.FileRelations;
+import dev.fencing.input.java.JavaFile;
+import dev.fencing.input.java.JavaSources;
+import dev.fencing.input.java.ProjectClassPath;
+import dev.fencing.input.java.SharedTrees;
 import dev.fencing.input.names.NameSettings;
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.source.FileRelations;
-import dev.fencing.source.JavaFile;
-import dev.fencing.source.JavaSources;
-import dev.fencing.source.ProjectClassPath;
-import dev.fencing.source.SharedTrees;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sqlrules.parse.SqlParser;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.source.SharedTrees;
-import dev.fencing.table.DeclarationException;
-import dev.fencing.table.Declarations;
+import dev.fencing.input.java.SharedTrees;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.sql.tables.DeclarationException;
+import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,13 +1,13 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.EpochCounters;
-import dev.fencing.rule.result.Results;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.context.EpochCounters;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.util.List;
 
 /**
@@ -19,7 +19,7 @@ import java.util.List;
 public record SequenceEpochs(List<LoadedModule> group, Declarations declarations) {
 
     public CheckResult accept(CheckResult result) {
-        return Results.filter(result, each -> each.rule() != Rule.EpochColumnNullable || !isFromSequence(each));
+        return ResultFilters.filter(result, each -> each.rule() != Rule.EpochColumnNullable || !isFromSequence(each));
     }
 
     private boolean isFromSequence(Finding finding) {

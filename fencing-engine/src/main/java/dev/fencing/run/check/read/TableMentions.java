@@ -1,7 +1,7 @@
-package dev.fencing.driver.read;
+package dev.fencing.run.check.read;
 
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.TableName;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package dev.fencing.driver.verdict;
+package dev.fencing.run.check.verdict;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;

@@ -1,16 +1,16 @@
-package dev.fencing.driver.verdict;
+package dev.fencing.run.check.verdict;
 
 import dev.fencing.baseline.BaselineEntry;
-import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.Locations;
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.read.KotlinFiles;
+import dev.fencing.finding.Rule;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
-import dev.fencing.rule.Rule;
+import dev.fencing.run.check.read.KotlinFiles;
+import dev.fencing.run.config.CheckConfig;
+import dev.fencing.run.config.InputPaths;
+import dev.fencing.run.config.ModuleConfig;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ final class BaselineScope {
         // A project's folder is searched as a whole. Without a project, only the named paths are.
         this.searched = config.usual().isEmpty()
                 ? Stream.concat(
-                                Locations.of(config).stream().map(Location::path),
+                                InputPaths.of(config).stream().map(Location::path),
                                 config.project().resources().stream().map(ResourceDirectory::path))
                         .toList()
                 : List.of(config.folder());

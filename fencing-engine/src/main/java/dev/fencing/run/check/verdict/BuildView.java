@@ -1,16 +1,16 @@
-package dev.fencing.driver.verdict;
+package dev.fencing.run.check.verdict;
 
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineEntry.Owner;
 import dev.fencing.baseline.SourceMethods;
 import dev.fencing.baseline.SourceView;
-import dev.fencing.driver.ConfigurationException;
+import dev.fencing.finding.WriteSite;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedSite;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.table.Declarations;
+import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.sql.tables.Declarations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
-package dev.fencing.driver.verdict;
+package dev.fencing.run.check.verdict;
 
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.ModuleConfig.Role;
+import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.CodeSummary;
+import dev.fencing.finding.Finding;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.ReportedFinding;
-import dev.fencing.rule.CallPaths;
-import dev.fencing.rule.CodeSummary;
-import dev.fencing.rule.Finding;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleConfig.Role;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  * Decides which findings of the whole build a part of it reports: its own, and those whose paths lead through it. A
  * change in a selected module can cause a finding at a job that is not selected, and must not pass for that.
  */
-public final class Selection {
+public final class ModuleSelection {
 
-    private Selection() {}
+    private ModuleSelection() {}
 
     /** Gives each finding of another module to the first selected one that it concerns. */
     public static List<CheckedModule> handOver(List<CheckedModule> all) {
@@ -55,7 +55,7 @@ public final class Selection {
                         .flatMap(each -> Stream.concat(
                                 each.entries().stream().map(CallPaths.Entry::calls),
                                 each.writes().stream().map(CallPaths.Write::calls)))
-                        .flatMap(Selection::files),
+                        .flatMap(ModuleSelection::files),
                 finding.identity().code().stream().flatMap(code -> code.calledJobs().stream()));
         if (other.role() == Role.LEFT_OUT) {
             List<CallPaths.Entry> jobs =

@@ -1,10 +1,10 @@
-package dev.fencing.driver.find;
+package dev.fencing.run.check.find;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.driver.ModuleConfig;
-import dev.fencing.driver.TestConfig;
-import dev.fencing.driver.read.Build;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.TestConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

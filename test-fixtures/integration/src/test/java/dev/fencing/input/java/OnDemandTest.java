@@ -1,26 +1,26 @@
-package dev.fencing.source;
+package dev.fencing.input.java;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.code.JavaChecker;
-import dev.fencing.code.Module;
-import dev.fencing.code.declarations.TableDeclarations;
-import dev.fencing.code.resolve.ClasspathLookup;
-import dev.fencing.code.tree.DeferredStatements;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.fixtures.cases.Corpus;
 import dev.fencing.fixtures.cases.JavaCase;
 import dev.fencing.fixtures.corpus.CodeBase;
 import dev.fencing.fixtures.corpus.Downloads;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableOptions;
+import dev.fencing.java.JavaChecker;
+import dev.fencing.java.JavaProgram;
+import dev.fencing.java.program.declarations.TableDeclarations;
+import dev.fencing.java.program.resolve.ClasspathLookup;
+import dev.fencing.java.syntax.tree.DeferredStatements;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -251,7 +251,7 @@ final class OnDemandTest {
     }
 
     private static JavaChecker checker(List<SourceFile> files, Declarations options) {
-        Module module = Module.of(files, ClasspathLookup.none());
+        JavaProgram module = JavaProgram.of(files, ClasspathLookup.none());
         return new JavaChecker(
                 module, options.and(TableDeclarations.in(module.index())), LocalDate.of(2026, 1, 1), true);
     }

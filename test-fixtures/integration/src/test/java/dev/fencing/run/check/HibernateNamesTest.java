@@ -1,9 +1,9 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.fixtures.cases.Javac;
-import dev.fencing.input.names.Resolution;
+import dev.fencing.input.names.TableLookupResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +104,8 @@ final class HibernateNamesTest {
                                 ? ""
                                 : "spring.jpa.hibernate.naming.physical-strategy=" + STRATEGIES + configured));
         List<String> ours = project.resolve("mysql").stream()
-                .map(resolution -> ((Resolution.Missing) resolution).assumed().sql())
+                .map(resolution ->
+                        ((TableLookupResult.Missing) resolution).assumed().sql())
                 .toList();
 
         List<Path> paths = new ArrayList<>(version == 7 ? RealLibrary.jars("hibernate7", "*.jar") : List.of());

@@ -1,18 +1,18 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.database.guards.GuardVersion;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.finding.Finding;
 import dev.fencing.fixtures.database.DatabaseServer;
 import dev.fencing.fixtures.database.H2Server;
 import dev.fencing.fixtures.database.MySqlServer;
 import dev.fencing.fixtures.database.PostgreSqlServer;
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.GuardVersion;
-import dev.fencing.guard.GuardedTable;
 import dev.fencing.report.ReportedFinding;
-import dev.fencing.rule.Finding;
-import dev.fencing.table.TableOptions;
+import dev.fencing.sql.tables.TableOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

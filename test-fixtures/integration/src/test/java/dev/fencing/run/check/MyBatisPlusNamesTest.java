@@ -1,10 +1,12 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.driver.read.Build;
 import dev.fencing.report.Survey;
-import dev.fencing.table.TableName;
+import dev.fencing.run.check.read.Build;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.survey.SurveyRun;
+import dev.fencing.sql.tables.TableName;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import java.io.File;
 import java.net.URL;

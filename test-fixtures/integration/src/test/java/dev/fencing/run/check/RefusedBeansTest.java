@@ -1,16 +1,18 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.baseline.run.BaselineRun;
+import dev.fencing.finding.Rule;
 import dev.fencing.fixtures.cases.Javac;
 import dev.fencing.fixtures.database.DatabaseServer;
 import dev.fencing.fixtures.database.PostgreSqlServer;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
-import dev.fencing.rule.Rule;
+import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.migration.MigrationOptions;
+import dev.fencing.run.migration.MigrationRun;
 import dev.fencing.runtime.boot.FencingAutoConfiguration;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -96,7 +98,7 @@ final class RefusedBeansTest {
                 project.config().withTables("wallet:-:TRANSACTION", "").withDialect("postgresql");
         BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
         MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> Dependencies.NONE)),
+                List.of(new BuildModule(config.build(), () -> RuntimeLibraries.NONE)),
                 MigrationOptions.NONE,
                 LocalDateTime.MIN);
         Set<String> named = config.check().findings().stream()

@@ -1,19 +1,21 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.baseline.run.BaselineRun;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.fixtures.cases.Javac;
 import dev.fencing.fixtures.database.DatabaseServer;
 import dev.fencing.fixtures.database.H2Server;
 import dev.fencing.fixtures.database.PostgreSqlServer;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
 import dev.fencing.report.ReportedFinding;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
+import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.migration.MigrationOptions;
+import dev.fencing.run.migration.MigrationRun;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -91,7 +93,7 @@ final class RefusedCodeTest {
         write(project, "", "");
         BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
         MigrationRun.Result migration = MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> new Dependencies(List.of(), List.of()))),
+                List.of(new BuildModule(config.build(), () -> new RuntimeLibraries(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
         List<Finding> refusals = refusals(config);
@@ -136,7 +138,7 @@ final class RefusedCodeTest {
         unfenced.forEach(sql -> methods.put("fenced" + unfenced.indexOf(sql), binding(sql)));
         write(project, "", "");
         MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> Dependencies.NONE)),
+                List.of(new BuildModule(config.build(), () -> RuntimeLibraries.NONE)),
                 MigrationOptions.NONE,
                 LocalDateTime.MIN);
         List<String> printed = config.check().findings().stream()
@@ -169,7 +171,7 @@ final class RefusedCodeTest {
         methods.put("clear", "METHOD { c.createStatement().executeUpdate(\"DELETE FROM shelf\"); }");
         write(project, "", "");
         MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> new Dependencies(List.of(), List.of()))),
+                List.of(new BuildModule(config.build(), () -> new RuntimeLibraries(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
 

@@ -1,22 +1,22 @@
-package dev.fencing.driver;
+package dev.fencing.run.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.fencing.driver.complete.RefusedWrites;
+import dev.fencing.database.guards.GuardDialect;
+import dev.fencing.database.guards.GuardVersion;
+import dev.fencing.database.guards.GuardedTable;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.Rule;
 import dev.fencing.fixtures.database.DatabaseServer;
 import dev.fencing.fixtures.database.H2Server;
 import dev.fencing.fixtures.database.MariaDbServer;
 import dev.fencing.fixtures.database.MySqlServer;
 import dev.fencing.fixtures.database.PostgreSqlServer;
 import dev.fencing.fixtures.projects.RealTools;
-import dev.fencing.guard.GuardDialect;
-import dev.fencing.guard.GuardVersion;
-import dev.fencing.guard.GuardedTable;
 import dev.fencing.report.ReportedFinding;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.TableOptions;
+import dev.fencing.run.check.complete.RefusedWrites;
+import dev.fencing.sql.tables.TableOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.fencing.driver;
+package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,11 +8,11 @@ import dev.fencing.fixtures.database.H2Server;
 import dev.fencing.fixtures.database.MariaDbServer;
 import dev.fencing.fixtures.database.PostgreSqlServer;
 import dev.fencing.fixtures.projects.RealTools;
-import dev.fencing.guard.run.BuildModule;
-import dev.fencing.guard.run.Dependencies;
-import dev.fencing.input.names.Resolution;
-import dev.fencing.migration.run.MigrationOptions;
-import dev.fencing.migration.run.MigrationRun;
+import dev.fencing.input.names.TableLookupResult;
+import dev.fencing.run.check.TemporaryProject;
+import dev.fencing.run.config.TestConfig;
+import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.guards.RuntimeLibraries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -64,14 +64,14 @@ final class RealNamesTest {
             """)
     void flyway(String dialect, @Nullable String table, @Nullable String setting, String sql, String expected)
             throws IOException {
-        Resolution found = new TemporaryProject(folder)
+        TableLookupResult found = new TemporaryProject(folder)
                 .withEntity("Wallet", "@Entity" + (table == null ? "" : " @Table(" + table + ")"))
                 .with("~/application.properties", setting == null ? "spring.jpa.open-in-view=false" : setting)
                 .with("~/db/migration/V1__init.sql", sql)
                 .resolve(dialect)
                 .get(0);
 
-        if (found instanceof Resolution.Found one) {
+        if (found instanceof TableLookupResult.Found one) {
             assertThat(one.name().qualified().sql()).isEqualTo(expected);
         } else {
             assertThat(expected).as(found.toString()).contains(" ");
@@ -89,7 +89,7 @@ final class RealNamesTest {
                         .resolve("postgresql"))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Resolution.Found.class,
+                        TableLookupResult.Found.class,
                         found -> assertThat(found.name().sql()).isEqualTo("${s}.wallet"));
     }
 
@@ -192,7 +192,7 @@ final class RealNamesTest {
                     .hasSize(project.equals(flyway) ? 3 : 5)
                     .allSatisfy(found -> assertThat(new JdbcTemplate(database)
                                     .queryForList("SELECT * FROM "
-                                            + ((Resolution.Found) found)
+                                            + ((TableLookupResult.Found) found)
                                                     .name()
                                                     .qualified()
                                                     .sql()))
@@ -213,7 +213,7 @@ final class RealNamesTest {
                 .with("~/db/migration/V1__init.sql", "CREATE TABLE " + table + " (id BIGINT PRIMARY KEY);");
         MigrationRun.of(
                 List.of(new BuildModule(
-                        project.config().withDialect("h2").build(), () -> new Dependencies(List.of(), List.of()))),
+                        project.config().withDialect("h2").build(), () -> new RuntimeLibraries(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
         DataSource database = new DriverManagerDataSource("jdbc:h2:" + folder.resolve("shop") + options);

@@ -1,20 +1,20 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.program.UntracedEpoch;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.model.UntracedEpoch;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -31,15 +31,15 @@ import java.util.stream.Stream;
  */
 public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
 
-    Set<ClaimId> ofStatement(Collection<Tracked> key, Tracked epoch, ExecutedSql.Sql sql, Invocation call) {
-        return ofValues(key, epoch, boundEpoch(sql, call), Tracked.from(call.operands()));
+    Set<ClaimId> ofStatement(Collection<TrackedValue> key, TrackedValue epoch, ExecutedSql.Sql sql, Invocation call) {
+        return ofValues(key, epoch, boundEpoch(sql, call), TrackedValue.from(call.operands()));
     }
 
     /**
      * Whether the user assumes that a value is the ticket of a batch, which the caller has given to the claim and kept.
      * The key must be one element of the batch, so that {@link ClaimKeys} tells its rows apart.
      */
-    boolean isKeptTicket(Collection<Tracked> key, Tracked ticket, ExecutedSql.Sql sql, Invocation call) {
+    boolean isKeptTicket(Collection<TrackedValue> key, TrackedValue ticket, ExecutedSql.Sql sql, Invocation call) {
         return ticket.exact()
                 && keys.isOnlyArgument(ticket)
                 && !key.isEmpty()
@@ -68,21 +68,22 @@ public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
     }
 
     /** One operand of a comparison in Java is the row's epoch, which is refuted because a query has read it. */
-    public Set<ClaimId> ofComparison(List<Tracked> key, Tracked epoch, Mention test) {
+    public Set<ClaimId> ofComparison(List<TrackedValue> key, TrackedValue epoch, Mention test) {
         return ofValues(
                 key,
                 epoch,
                 Trees.children(test.at()).stream()
                         .filter(Expression.class::isInstance)
                         .map(each -> new Mention(test.member(), (Expression) each)),
-                Tracked.UNKNOWN);
+                TrackedValue.UNKNOWN);
     }
 
     /**
      * {@code written} has the expressions of which one gives the epoch. An untraced value may have any claim of
      * {@code otherwise}.
      */
-    private Set<ClaimId> ofValues(Collection<Tracked> key, Tracked epoch, Stream<Mention> written, Tracked otherwise) {
+    private Set<ClaimId> ofValues(
+            Collection<TrackedValue> key, TrackedValue epoch, Stream<Mention> written, TrackedValue otherwise) {
         boolean isOtherPart = epoch.epoch()
                 && epoch.claim().isPresent()
                 && key.stream()
@@ -91,13 +92,14 @@ public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
                                 && each.identity()
                                         .map(Identity::origin)
                                         .equals(epoch.identity().map(Identity::origin)));
-        List<Tracked> values = Stream.concat(key.stream(), Stream.of(epoch)).toList();
+        List<TrackedValue> values =
+                Stream.concat(key.stream(), Stream.of(epoch)).toList();
         if (isOtherPart
                 || epoch.object() instanceof RowValue
                 || values.stream().anyMatch(each -> each.constant().isKnown())) {
             return Set.of();
         }
-        Set<ClaimId> claims = ofOneJob(Tracked.from(values.stream()
+        Set<ClaimId> claims = ofOneJob(TrackedValue.from(values.stream()
                 .map(each -> each.claims().isEmpty() ? otherwise : each)
                 .toList()));
         return !claims.isEmpty() && isGranted(written) ? claims : Set.of();
@@ -107,7 +109,7 @@ public record AssumedClaims(TransactionModel model, ClaimKeys keys) {
      * Returns the claims of some values, unless they are known to be several. A write without a claim belongs to an
      * unnamed one.
      */
-    Set<ClaimId> ofOneJob(Tracked values) {
+    Set<ClaimId> ofOneJob(TrackedValue values) {
         return values.claims().isEmpty()
                 ? Set.of(ClaimId.EARLIER)
                 : mayBeOne(values.claims()) ? values.claims() : Set.of();

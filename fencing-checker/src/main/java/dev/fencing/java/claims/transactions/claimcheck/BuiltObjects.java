@@ -1,9 +1,9 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class BuiltObjects {
     }
 
     /** Returns a copy of the fields that can be read through some values, by the origins of their objects. */
-    public Map<Integer, Map<Identity.Step, Identity>> reachableFrom(List<Tracked> values) {
+    public Map<Integer, Map<Identity.Step, Identity>> reachableFrom(List<TrackedValue> values) {
         Map<Integer, Map<Identity.Step, Identity>> found = new HashMap<>();
         Worklist<Identity> names = Worklist.of(
                 values.stream().flatMap(each -> each.identity().stream()).toList());
@@ -40,7 +40,7 @@ public final class BuiltObjects {
     }
 
     /** A field that two paths fill differently has neither of their values. */
-    void fill(int place, KnownField field, Tracked value) {
+    void fill(int place, KnownField field, TrackedValue value) {
         Identity unknown = Identity.at(-place);
         built.computeIfAbsent(place, key -> new HashMap<>())
                 .merge(

@@ -1,12 +1,12 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

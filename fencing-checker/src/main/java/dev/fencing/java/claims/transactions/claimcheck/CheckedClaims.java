@@ -1,20 +1,20 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.program.AssumedSql;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.model.AssumedSql;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,10 +77,10 @@ public final class CheckedClaims {
             flaws.flaw(Gap.otherEpoch(call.frame().member()));
             return Set.of();
         } else if (check.epoch().equals(StatementRole.Bind.UNKNOWN)) {
-            return assumed().ofOneJob(Tracked.from(call.operands()));
+            return assumed().ofOneJob(TrackedValue.from(call.operands()));
         }
-        Tracked epoch = valueOf(sql, check.epoch(), call, state);
-        Map<String, Tracked> key = new LinkedHashMap<>();
+        TrackedValue epoch = valueOf(sql, check.epoch(), call, state);
+        Map<String, TrackedValue> key = new LinkedHashMap<>();
         check.key().forEach((column, parameter) -> key.put(column, valueOf(sql, parameter, call, state)));
         // Outside a transaction, a check protects no other statement, so it needs no assumption.
         boolean mayAssume = state.on(connection).isPresent() || check.isAssumed();
@@ -118,8 +118,8 @@ public final class CheckedClaims {
     }
 
     /** Returns the claims that are checked if the row with this key has this epoch. */
-    public Set<ClaimId> ofRow(ClaimTable table, List<Tracked> values, Tracked epoch) {
-        Map<String, Tracked> key = new LinkedHashMap<>();
+    public Set<ClaimId> ofRow(ClaimTable table, List<TrackedValue> values, TrackedValue epoch) {
+        Map<String, TrackedValue> key = new LinkedHashMap<>();
         values.forEach(each -> key.put(table.keyColumns().get(key.size()), each));
         return isEpochOfOneClaim(epoch) ? ofKey(table, key, true, epoch) : Set.of();
     }
@@ -134,10 +134,11 @@ public final class CheckedClaims {
         return state.update(connection, each -> each.check(held));
     }
 
-    private Set<ClaimId> ofKey(ClaimTable table, Map<String, Tracked> values, boolean isWhole, Tracked epoch) {
+    private Set<ClaimId> ofKey(
+            ClaimTable table, Map<String, TrackedValue> values, boolean isWhole, TrackedValue epoch) {
         Set<ClaimId> claims = new HashSet<>(epoch.claims());
-        for (Map.Entry<String, Tracked> each : values.entrySet()) {
-            Tracked key = each.getValue();
+        for (Map.Entry<String, TrackedValue> each : values.entrySet()) {
+            TrackedValue key = each.getValue();
             claims.addAll(keys.rowsOf(key));
             boolean isKey = keys.isKey(new ClaimKeys.Column(each.getKey(), table.hasTicket()), key, epoch);
             boolean isOfOtherJob = !claims.containsAll(key.claims());
@@ -151,7 +152,7 @@ public final class CheckedClaims {
     }
 
     /** Returns the value of a bind parameter. */
-    Tracked valueOf(ExecutedSql.Sql sql, StatementRole.Bind parameter, Invocation call, State state) {
+    TrackedValue valueOf(ExecutedSql.Sql sql, StatementRole.Bind parameter, Invocation call, State state) {
         return sql.bound()
                 .of(parameter, call, state)
                 .map(bound -> {
@@ -161,7 +162,7 @@ public final class CheckedClaims {
                     }
                     return keys.ofValue(bound.value().named(name));
                 })
-                .orElse(Tracked.UNKNOWN);
+                .orElse(TrackedValue.UNKNOWN);
     }
 
     private Set<ClaimId> flawed(Invocation call, String why) {
@@ -169,13 +170,13 @@ public final class CheckedClaims {
         return Set.of();
     }
 
-    private static boolean isOfOtherCollection(Tracked value) {
+    private static boolean isOfOtherCollection(TrackedValue value) {
         return value.epoch()
                 && value.claim().isPresent()
                 && value.identity().flatMap(Identity::collection).isPresent();
     }
 
-    private static boolean isEpochOfOneClaim(Tracked value) {
+    private static boolean isEpochOfOneClaim(TrackedValue value) {
         return value.claim().isPresent() && value.exact() && value.epoch();
     }
 }

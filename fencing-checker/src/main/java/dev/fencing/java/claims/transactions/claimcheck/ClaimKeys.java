@@ -1,15 +1,15 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.StaticType;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.StaticType;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class ClaimKeys {
         this.pairings = pairings;
     }
 
-    public Tracked parameter(int position, int place, Tracked value) {
+    public TrackedValue parameter(int position, int place, TrackedValue value) {
         parameters.put(place, position);
         return value.named(Optional.of(Identity.at(place)));
     }
@@ -80,14 +80,14 @@ public final class ClaimKeys {
         return Optional.ofNullable(parameters.get(origin));
     }
 
-    public void claimed(Set<ClaimId> claims, List<Tracked> arguments) {
+    public void claimed(Set<ClaimId> claims, List<TrackedValue> arguments) {
         claims.forEach(claim -> setArguments(
                 claim,
                 arguments.stream().flatMap(each -> each.identity().stream()).collect(Collectors.toSet())));
     }
 
     /** Whether a value depends on a claim only because that was made with it. */
-    public boolean isOnlyArgument(Tracked value) {
+    public boolean isOnlyArgument(TrackedValue value) {
         return value.identity().filter(argumentsOf(value.claims())::contains).isPresent();
     }
 
@@ -149,7 +149,7 @@ public final class ClaimKeys {
     }
 
     /** Makes a batch, and the object around it, depend on all of its rows. The other parts of that object do not. */
-    public Tracked ofValue(Tracked value) {
+    public TrackedValue ofValue(TrackedValue value) {
         if (batches.isEmpty() || value.identity().isEmpty()) {
             return value;
         }
@@ -175,19 +175,19 @@ public final class ClaimKeys {
     }
 
     /** Returns the claims that a check of this key holds beside that of its epoch. */
-    Set<ClaimId> rowsOf(Tracked key) {
+    Set<ClaimId> rowsOf(TrackedValue key) {
         return key.claim().filter(rows::contains).map(Set::of).orElse(Set.of());
     }
 
     /** Whether the operands of a call are what its callee has left to be shown. */
-    public boolean holds(Pairing pairing, Tracked receiver, List<Tracked> arguments) {
+    public boolean holds(Pairing pairing, TrackedValue receiver, List<TrackedValue> arguments) {
         return isKey(
                 pairing.column(),
                 valueOf(pairing.key(), receiver, arguments),
                 valueOf(pairing.epoch(), receiver, arguments));
     }
 
-    boolean isKey(Column column, Tracked key, Tracked epoch) {
+    boolean isKey(Column column, TrackedValue key, TrackedValue epoch) {
         boolean isOfClaim =
                 key.exact() && !key.claims().isEmpty() && epoch.claims().containsAll(key.claims());
         if (key.identity().isEmpty()) {
@@ -214,7 +214,7 @@ public final class ClaimKeys {
         return isLeftToCallers || (name.isFixed() && !key.constant().isNumber());
     }
 
-    private boolean isOfBatch(Column column, Identity collection, Tracked epoch) {
+    private boolean isOfBatch(Column column, Identity collection, TrackedValue epoch) {
         batches.putIfAbsent(collection, ClaimId.ofBatch(batches.size()));
         return column.hasTicket()
                 || argumentsOf(epoch.claims()).contains(collection)
@@ -224,7 +224,7 @@ public final class ClaimKeys {
                         .isPresent();
     }
 
-    private boolean leaveToCallers(Column column, Identity key, Tracked epoch) {
+    private boolean leaveToCallers(Column column, Identity key, TrackedValue epoch) {
         Optional<Pairing> pairing = operand(key)
                 .flatMap(first ->
                         epoch.identity().flatMap(this::operand).map(second -> new Pairing(column, first, second)));
@@ -235,7 +235,7 @@ public final class ClaimKeys {
     /**
      * If the class that has the epoch is known to have the key in some field, no other part of the object is the key.
      */
-    private boolean isKeyField(Column column, Identity key, Tracked epoch) {
+    private boolean isKeyField(Column column, Identity key, TrackedValue epoch) {
         Set<Identity.Step> known = epoch.identity().stream()
                 .flatMap(each -> each.path().stream())
                 .filter(step -> holdsClaim(step.owner()))
@@ -265,11 +265,11 @@ public final class ClaimKeys {
         return Optional.ofNullable(parameters.get(value.origin())).map(position -> new Operand(position, value.path()));
     }
 
-    private Tracked valueOf(Operand operand, Tracked receiver, List<Tracked> arguments) {
+    private TrackedValue valueOf(Operand operand, TrackedValue receiver, List<TrackedValue> arguments) {
         if (operand.position() >= arguments.size()) {
-            return Tracked.UNKNOWN;
+            return TrackedValue.UNKNOWN;
         }
-        Tracked whole = operand.position() == TypedBody.RECEIVER ? receiver : arguments.get(operand.position());
+        TrackedValue whole = operand.position() == TypedBody.RECEIVER ? receiver : arguments.get(operand.position());
         // An operand without a name is still the same as itself, and no other.
         Identity name = whole.identity().orElse(Identity.at(Integer.MIN_VALUE + 1 + operand.position()));
         for (Identity.Step step : operand.path()) {

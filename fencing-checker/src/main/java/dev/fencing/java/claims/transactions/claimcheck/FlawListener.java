@@ -1,6 +1,6 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.code.commit.Gap;
+import dev.fencing.java.claims.transactions.Gap;
 
 /** Learns of code that looks like a claim check and is none. That explains a failed proof, and never decides one. */
 public interface FlawListener {

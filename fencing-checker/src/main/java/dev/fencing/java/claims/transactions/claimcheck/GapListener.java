@@ -1,7 +1,7 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Site;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.Site;
 
 /** Learns of each write that may commit without its check. */
 public interface GapListener {

@@ -1,14 +1,14 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.check.StatementRole;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class OwnClaims {
     /**
      * Whether a statement is such a claim. Other rules report it if it is wrong, or if its method returns other rows.
      */
-    public boolean isClaim(Sent statement, State state) {
+    public boolean isClaim(StatementInRun statement, State state) {
         if (!countsClaims || state.on(statement.connection()).isEmpty()) {
             return false;
         }
@@ -68,7 +68,7 @@ public final class OwnClaims {
 
     /** Sends such a claim. {@code answer} gives its result when it has, or has not, found a row. */
     public List<State.Result> send(
-            Sent statement, State.Result before, BiFunction<State, Boolean, List<State.Result>> answer) {
+            StatementInRun statement, State.Result before, BiFunction<State, Boolean, List<State.Result>> answer) {
         StatementRole role = statement.texts().get(0).role();
         StatementRole.RowWrite write = role.rowWrite().orElseThrow();
         ClaimId claim = statement.lock();
@@ -89,13 +89,13 @@ public final class OwnClaims {
                             value -> value.identity()
                                     .filter(name -> key.stream().anyMatch(each -> each.isWithin(name)))
                                     .isPresent(),
-                            value -> value.with(Set.of(claim)).without(Tracked.Taint.CANDIDATE))
-                    .with(LATEST, Tracked.UNKNOWN.with(Set.of(claim)));
+                            value -> value.with(Set.of(claim)).without(TrackedValue.Taint.CANDIDATE))
+                    .with(LATEST, TrackedValue.UNKNOWN.with(Set.of(claim)));
         }
         Invocation call = statement.call();
         boolean isBatch = !write.isOneRow() || model.types().of(call.type()) == ClaimTypes.Count.MANY;
-        Tracked rows = role.output().hasRows()
-                ? before.value().with(Set.of(isBatch ? batch : claim)).without(Tracked.Taint.CANDIDATE)
+        TrackedValue rows = role.output().hasRows()
+                ? before.value().with(Set.of(isBatch ? batch : claim)).without(TrackedValue.Taint.CANDIDATE)
                 : before.value();
         return Stream.concat(
                         answer.apply(found, true).stream()

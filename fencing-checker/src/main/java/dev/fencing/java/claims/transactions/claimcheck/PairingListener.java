@@ -1,4 +1,4 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
 /**
  * Receives the assumption that a key and an epoch belong to one claim. The callers of the first method must prove it.

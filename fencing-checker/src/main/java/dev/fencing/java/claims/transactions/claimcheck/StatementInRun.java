@@ -1,20 +1,20 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.rule.check.StatementRole;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.List;
 
 /** A statement as a run sends it, with each text that it may have. */
-public record Sent(
+public record StatementInRun(
         CallStack stack, CheckedClaims checks, Invocation call, ConnectionId connection, List<ExecutedSql.Sql> texts) {
 
     /** Returns the values of some bind parameters of one text. */
-    public List<Tracked> values(ExecutedSql.Sql text, List<StatementRole.Bind> parameters, State state) {
+    public List<TrackedValue> values(ExecutedSql.Sql text, List<StatementRole.Bind> parameters, State state) {
         return parameters.stream()
                 .map(each -> checks.valueOf(text, each, call, state))
                 .toList();
@@ -22,7 +22,7 @@ public record Sent(
 
     /** Numbers the lock that the statement takes. */
     ClaimId lock() {
-        return new ClaimId(stack.place(call.frame(), call.span(), Sent.class), false);
+        return new ClaimId(stack.place(call.frame(), call.span(), StatementInRun.class), false);
     }
 
     /** Whether a claim method sends it. */

@@ -1,23 +1,23 @@
-package dev.fencing.code.commit.claimcheck;
+package dev.fencing.java.claims.transactions.claimcheck;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Optional;
 
 /**
@@ -31,7 +31,7 @@ import java.util.Optional;
  * <p>A name is made from the place that gave a value. When that place runs again, as in a loop, the older values lose
  * their names. So values from two rounds are never taken for the same.
  */
-public record Identities(TransactionModel model, CallStack stack, BuiltObjects built, ClaimKeys keys) {
+public record ValueNumbering(TransactionModel model, CallStack stack, BuiltObjects built, ClaimKeys keys) {
 
     /** Names a value that is put in a variable, unless it has a name. */
     public State.Result named(Frame frame, Span at, State.Result result) {
@@ -39,7 +39,7 @@ public record Identities(TransactionModel model, CallStack stack, BuiltObjects b
     }
 
     /** Names a value that is taken from a container. An optional stands for its only element. */
-    public State.Result element(Frame frame, Span at, String container, Tracked whole, State.Result result) {
+    public State.Result element(Frame frame, Span at, String container, TrackedValue whole, State.Result result) {
         if (ClaimTypes.isOptional(container) || whole.identity().isEmpty()) {
             return result.with(result.value().named(whole.identity()));
         }
@@ -48,13 +48,13 @@ public record Identities(TransactionModel model, CallStack stack, BuiltObjects b
     }
 
     /** Returns the name of a field, or of the result of a method without arguments. */
-    public Optional<Identity> part(Frame frame, Expression access, Tracked whole) {
+    public Optional<Identity> part(Frame frame, Expression access, TrackedValue whole) {
         return whole.identity().map(each -> built.then(each, step(frame.body(), access)));
     }
 
     /** Names the result of a method whose body is not followed. */
     public State.Result ofCall(Invocation call, StaticType type, boolean isStatic, State.Result result) {
-        Tracked value = result.value();
+        TrackedValue value = result.value();
         if (PlainCalls.takesFallback(call.name()) && call.arguments().isEmpty()) {
             // Without a class path, only the name of the method shows that its receiver is an optional.
             return result.with(value.named(call.receiver().identity()));
@@ -68,7 +68,7 @@ public record Identities(TransactionModel model, CallStack stack, BuiltObjects b
                     ? result.with(value.named(call.receiver().identity()))
                     : element(call.frame(), call.span(), call.owner(), call.receiver(), result);
         } else if (call.name().equals(BodySyntax.CONSTRUCTOR)
-                && call.arguments().stream().anyMatch(Tracked::epoch)) {
+                && call.arguments().stream().anyMatch(TrackedValue::epoch)) {
             return constructed(call, type.name(), result);
         } else if (isStatic && call.arguments().size() == 1 && converts(call, type)) {
             return result.with(value.named(call.arguments()
@@ -87,7 +87,7 @@ public record Identities(TransactionModel model, CallStack stack, BuiltObjects b
             return result;
         }
         int place = stack.place(call.frame(), call.span());
-        Tracked id = call.arguments().get(Math.min(1, call.arguments().size() - 1));
+        TrackedValue id = call.arguments().get(Math.min(1, call.arguments().size() - 1));
         model.module().instanceFields(call.type().content().name()).stream()
                 .filter(each -> Trees.hasAnnotation(each.field().annotations(), "Id"))
                 .forEach(field -> built.fill(place, field, id));
@@ -95,7 +95,7 @@ public record Identities(TransactionModel model, CallStack stack, BuiltObjects b
     }
 
     private static boolean hasOtherValue(Invocation call) {
-        return call.arguments().stream().anyMatch(each -> !each.constant().equals(Constant.NULL));
+        return call.arguments().stream().anyMatch(each -> !each.constant().equals(TrackedConstant.NULL));
     }
 
     /** A method that returns the type of its argument computes another value of it. */

@@ -1,37 +1,37 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.Interruptions;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.paths.PathStep;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.paths.Paths;
-import dev.fencing.code.paths.Reach;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.interpreter.Prover;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.Interruptions;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.jobs.paths.Paths;
+import dev.fencing.java.jobs.paths.Reach;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private final Function<Member, List<PathWrite>> writes;
     private final Predicate<Member> reachesWrite;
     private final Map<Member, WriteProof> proofs = new HashMap<>();
-    private final Map<Member, CallOperands> operands = new HashMap<>();
+    private final Map<Member, MixedOperands> operands = new HashMap<>();
     private final Map<Question, Reach.Check> verdicts = new HashMap<>();
     private final SharedLocks locks;
     private final Supplier<Stream<Member>> compiled;
@@ -125,7 +125,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 return Reach.Check.PROVED;
             }
             boolean isCompiled = mayProve
-                    && View.of(model.module()) == View.ONE_MODULE
+                    && BuildVisibility.of(model.module()) == BuildVisibility.ONE_MODULE
                     && open(member, code, reach.table()).stream()
                             .allMatch(site -> site.member().isCompiled());
             boolean mayHaveUnseenCheck = model.has(member, Effect.UNSEEN) && !commitsAlone(member, code);
@@ -161,7 +161,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                 || model.callees(member)
                         .anyMatch(callee ->
                                 model.spring().advice(callee).transaction().isPresent()
-                                        && model.spring().passage(callee) == Passage.UNKNOWN);
+                                        && model.spring().passage(callee) == ProxyPassage.UNKNOWN);
     }
 
     /** Such a statement is a transaction by itself, for the writes that it contains. */
@@ -214,8 +214,8 @@ public final class CheckedWrites implements Paths.ClaimChecks {
             // A method that is right behind its proxy has been called wrongly.
             WriteProof proof = new WriteProof(model, writes, reachesWrite);
             return !model.spring().advice(callee).isPresent()
-                    || model.spring().passage(callee) == Passage.ALWAYS
-                    || !prover.run(proof, callee, Passage.ALWAYS)
+                    || model.spring().passage(callee) == ProxyPassage.ALWAYS
+                    || !prover.run(proof, callee, ProxyPassage.ALWAYS)
                     || !proof.faults.isEmpty();
         }
         boolean isInTransaction =
@@ -337,7 +337,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     private boolean hasOnlyBypassedAnnotation(Member member) {
         return model.spring().advice(member).transaction().isPresent()
-                && model.spring().passage(member) == Passage.NEVER
+                && model.spring().passage(member) == ProxyPassage.NEVER
                 && !hasBoundaryInBody(member, any -> true);
     }
 
@@ -467,10 +467,10 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     }
 
     /** Returns what a method does with the operands of its calls. In a cycle of calls, that is what is known so far. */
-    private CallOperands operands(Member member) {
-        CallOperands known = operands.get(member);
+    private MixedOperands operands(Member member) {
+        MixedOperands known = operands.get(member);
         if (known == null) {
-            known = new CallOperands(prover, this::pairings);
+            known = new MixedOperands(prover, this::pairings);
             operands.put(member, known);
             known.run(member);
         }
@@ -482,7 +482,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (!member.hasSourceBody() || !reachesWrite.test(member) || !model.has(member, Effect.CHECKS)) {
             return Set.of();
         }
-        CallOperands calls = operands(member);
+        MixedOperands calls = operands(member);
         return addsTransaction(member) || calls.mayMixAnywhere()
                 ? ClaimId.union(calls.pairings(), proof(member).pairings)
                 : calls.pairings();

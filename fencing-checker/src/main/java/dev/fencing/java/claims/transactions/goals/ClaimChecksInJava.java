@@ -1,21 +1,21 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.rows.ComparisonJudge;
-import dev.fencing.code.commit.rows.RowSource;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.transactions.RowStatement;
+import dev.fencing.java.claims.transactions.claimcheck.CallStack;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.interpreter.Prover;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.rows.ComparisonJudge;
+import dev.fencing.java.claims.transactions.rows.RowSource;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A comparison that the {@link ComparisonSearch} has missed is therefore no check, and the writes behind it are
  * reported.
  */
-public final class JavaChecks implements ComparisonJudge {
+public final class ClaimChecksInJava implements ComparisonJudge {
 
     private final TransactionModel model;
     private final Prover prover;
@@ -45,7 +45,7 @@ public final class JavaChecks implements ComparisonJudge {
     private @Nullable Set<Member> above;
 
     /** The model and the prover are created here, because they need the list that their own runs produce. */
-    JavaChecks(CallGraph graph, ExecutedSql sql) {
+    ClaimChecksInJava(CallGraph graph, ExecutedSql sql) {
         this.model = new TransactionModel(graph, sql, this::areReachedFrom);
         this.prover = new Prover(model, this);
     }
@@ -70,7 +70,7 @@ public final class JavaChecks implements ComparisonJudge {
     }
 
     @Override
-    public boolean judgesEpoch(CallStack stack, ClaimKeys keys, Comparison comparison, Tracked epoch) {
+    public boolean judgesEpoch(CallStack stack, ClaimKeys keys, Comparison comparison, TrackedValue epoch) {
         return stack.active().stream()
                 .flatMap(each -> search(each).stream())
                 .anyMatch(each -> each.hasJudgedEpoch(comparison));

@@ -1,34 +1,34 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.interpreter.Goal;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.KeyFields;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.rows.ComparisonJudge;
-import dev.fencing.code.commit.rows.ComparisonListener;
-import dev.fencing.code.commit.rows.RowListener;
-import dev.fencing.code.commit.rows.RowSource;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.RowLock;
+import dev.fencing.java.claims.transactions.RowStatement;
+import dev.fencing.java.claims.transactions.claimcheck.CallStack;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.interpreter.Goal;
+import dev.fencing.java.claims.transactions.interpreter.Prover;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.KeyFields;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.rows.ComparisonJudge;
+import dev.fencing.java.claims.transactions.rows.ComparisonListener;
+import dev.fencing.java.claims.transactions.rows.RowListener;
+import dev.fencing.java.claims.transactions.rows.RowSource;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.RowLock;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the claim checks in Java below one method, for {@link JavaChecks}.
+ * Finds the claim checks in Java below one method, for {@link ClaimChecksInJava}.
  *
  * <pre>{@code
  * if (job.epoch != claim.epoch()) return;      // listed, if claim is a parameter or comes from a claim method
@@ -80,7 +80,8 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
 
     static ComparisonSearch in(Member member, Prover prover) {
         ComparisonSearch search = new ComparisonSearch(prover.model());
-        Passage proxied = prover.model().spring().advice(member).isPresent() ? Passage.ALWAYS : Passage.NEVER;
+        ProxyPassage proxied =
+                prover.model().spring().advice(member).isPresent() ? ProxyPassage.ALWAYS : ProxyPassage.NEVER;
         search.isComplete = prover.run(search, member, proxied);
         search.dropUnused();
         return search;
@@ -134,7 +135,7 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
     }
 
     @Override
-    public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+    public State.Result answered(StatementInRun statement, Set<ClaimId> checked, State.Result result) {
         checksInSql |= !checked.isEmpty();
         mayWrite |= statement.texts().stream().noneMatch(each -> each.role().readsClaims());
         return result;
@@ -189,7 +190,7 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
     }
 
     @Override
-    public boolean judgesEpoch(CallStack stack, ClaimKeys keys, Comparison comparison, Tracked epoch) {
+    public boolean judgesEpoch(CallStack stack, ClaimKeys keys, Comparison comparison, TrackedValue epoch) {
         Optional<Integer> origin =
                 epoch.identity().map(each -> each.collection().orElse(each).origin());
         Optional<Integer> operand = origin.flatMap(keys::positionOf);
@@ -203,7 +204,7 @@ final class ComparisonSearch implements Goal, RowListener, ComparisonJudge, Comp
     }
 
     @Override
-    public void compared(Frame frame, Expression test, ClaimTable table, Tracked epoch, State state) {
+    public void compared(Frame frame, Expression test, ClaimTable table, TrackedValue epoch, State state) {
         roots.put(new Position(frame.member(), test.span()), frame.root(test));
     }
 

@@ -1,21 +1,21 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.claimcheck.FlawListener;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.rows.ClaimedRows;
-import dev.fencing.code.commit.rows.EntityListener;
-import dev.fencing.code.commit.rows.RowMapping;
-import dev.fencing.code.commit.rows.RowSource;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.table.RowLock;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.RowStatement;
+import dev.fencing.java.claims.transactions.claimcheck.FlawListener;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.rows.EntityListener;
+import dev.fencing.java.claims.transactions.rows.ReturnedRowsCheck;
+import dev.fencing.java.claims.transactions.rows.RowMapping;
+import dev.fencing.java.claims.transactions.rows.RowSource;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.RowLock;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,13 +49,13 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
             if (!row.has(LockedRow.Flag.IN_CLAIM_METHOD)) {
                 return RowStatement.Role.OTHER;
             }
-            return ClaimedRows.newEpoch(source.mapping(), row).isPresent()
+            return ReturnedRowsCheck.newEpoch(source.mapping(), row).isPresent()
                     ? RowStatement.Role.CLAIM
                     : RowStatement.Role.IN_CLAIM_METHOD;
         }
     }
 
-    private final Function<Member, Map<Span, HeldRows.Change>> changes;
+    private final Function<Member, Map<Span, HeldRowProofs.Change>> changes;
     private final Set<Written> written = new LinkedHashSet<>();
     private final Map<Site, Set<String>> stored = new HashMap<>();
     private final Set<Site> failed = new HashSet<>();
@@ -66,7 +66,7 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
             TransactionModel model,
             Member member,
             Set<Member> chain,
-            Function<Member, Map<Span, HeldRows.Change>> changes) {
+            Function<Member, Map<Span, HeldRowProofs.Change>> changes) {
         super(model, member, chain);
         this.changes = changes;
     }
@@ -79,7 +79,7 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
 
     /** A save adds nothing to the changes that are checked where they are made. */
     Stream<RowStatement> statementsAt(Span site) {
-        HeldRows.Change change = changeAt(new Site(site, member, site, "", true));
+        HeldRowProofs.Change change = changeAt(new Site(site, member, site, "", true));
         boolean isCall = change.assigned().isEmpty() && change.inPlace().isEmpty();
         return writtenAt(site)
                 .filter(each -> !isCall
@@ -163,7 +163,7 @@ final class EntityProof extends RowProof implements EntityListener, FlawListener
                 hint));
     }
 
-    private HeldRows.Change changeAt(Site site) {
+    private HeldRowProofs.Change changeAt(Site site) {
         return Objects.requireNonNull(changes.apply(site.member()).get(site.at()));
     }
 

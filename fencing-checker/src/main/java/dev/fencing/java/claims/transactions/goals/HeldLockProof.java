@@ -1,22 +1,22 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.interpreter.SiteExecution;
-import dev.fencing.code.commit.interpreter.SiteGoal;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.spring.Wiring;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.paths.PoolTracer;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.check.StatementRole;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.interpreter.SiteExecution;
+import dev.fencing.java.claims.transactions.interpreter.SiteGoal;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.jobs.paths.PoolTracer;
+import dev.fencing.java.jobs.spring.TransactionWiring;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -109,12 +109,12 @@ final class HeldLockProof implements SiteGoal {
                 isMet = true;
                 addPool(execution);
                 if (state.marks().stream()
-                        .anyMatch(mark -> mark instanceof Mark.Locked locked
+                        .anyMatch(mark -> mark instanceof PathMark.Locked locked
                                 && !(isHeld && locked.connection().equals(connection)))) {
                     runsWithoutLock = true;
                 }
             } else if (isOwn || execution.roles().stream().anyMatch(StatementRole::locksClaims)) {
-                state = state.marked(new Mark.Locked(connection))
+                state = state.marked(new PathMark.Locked(connection))
                         .update(connection, each -> each.check(Set.of(ClaimId.LOCK)));
                 hasLocked = true;
                 addPool(execution);
@@ -142,7 +142,7 @@ final class HeldLockProof implements SiteGoal {
 
     /** Whether every transaction so far is known to be that of another pool than a statement's. */
     private boolean isUnmanaged(Frame frame, Expression.Call call, boolean isOnSecondPool) {
-        Wiring wiring = model.spring().wiring();
+        TransactionWiring wiring = model.spring().wiring();
         // Configuration that is not traced may connect a repository, mapper or entity manager to any pool.
         boolean isOnOwnPool = frame.body().targets(call).isEmpty()
                 && !model.jobLoads().isOfJpa(frame.body(), call)

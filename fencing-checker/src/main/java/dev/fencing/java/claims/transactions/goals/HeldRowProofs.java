@@ -1,27 +1,27 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.RowStatement;
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.program.AssumedCopies;
-import dev.fencing.code.commit.program.AssumedSql;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.RowLock;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.RowStatement;
+import dev.fencing.java.claims.transactions.claimcheck.CallStack;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.interpreter.Prover;
+import dev.fencing.java.claims.transactions.model.AssumedCopies;
+import dev.fencing.java.claims.transactions.model.AssumedSql;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.RowLock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  * code needs such a proof. The search therefore fails when it reaches an entry point, or a method that may have an
  * unseen caller.
  */
-public final class HeldRows {
+public final class HeldRowProofs {
 
     /**
      * The attributes that one expression may change. A call that only saves or deletes has none.
@@ -74,7 +74,7 @@ public final class HeldRows {
     private final Map<Question, RowLock> statements = new HashMap<>();
     private final Map<Member, Map<Span, Outcome<RowStatement>>> entities = new HashMap<>();
 
-    HeldRows(Prover prover) {
+    HeldRowProofs(Prover prover) {
         this.prover = prover;
         this.model = prover.model();
     }
@@ -293,7 +293,7 @@ public final class HeldRows {
     /** Whether a run of a callee starts with all that a run of its only caller would know there. */
     private boolean startsLike(Member callee, Member caller) {
         boolean hasOneKnownCall = callee.hasBody()
-                && model.spring().passage(callee) != Passage.UNKNOWN
+                && model.spring().passage(callee) != ProxyPassage.UNKNOWN
                 && model.links().to(callee).size() == 1;
         return hasOneKnownCall
                 && model.callee(callee).epochs().equals(model.callee(caller).epochs())
@@ -324,8 +324,8 @@ public final class HeldRows {
                 .distinct()
                 .filter(Member::hasSourceBody)
                 .allMatch(caller -> {
-                    CallOperands calls =
-                            new CallOperands(prover, callee -> callee.equals(method) ? pairings : Set.of());
+                    MixedOperands calls =
+                            new MixedOperands(prover, callee -> callee.equals(method) ? pairings : Set.of());
                     calls.run(caller);
                     return calls.keepsPairings() && arePassed(caller, calls.pairings());
                 });

@@ -1,26 +1,26 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.locks.Locks;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.claims.transactions.interpreter.Prover;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.flow.locks.LockedValues;
+import dev.fencing.java.flow.locks.Locks;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.table.RowLock;
+import dev.fencing.sql.tables.RowLock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -63,11 +63,11 @@ public final class LockProofs implements Locks {
 
     private final Map<Argument, Optional<BoundValue>> arguments = new HashMap<>();
 
-    private final HeldRows rows;
-    private final JavaChecks javaChecks;
+    private final HeldRowProofs rows;
+    private final ClaimChecksInJava javaChecks;
     private final Map<Member, Boolean> telling = new HashMap<>();
 
-    LockProofs(Prover prover, HeldRows rows, JavaChecks javaChecks) {
+    LockProofs(Prover prover, HeldRowProofs rows, ClaimChecksInJava javaChecks) {
         this.javaChecks = javaChecks;
         this.rows = rows;
         this.prover = prover;
@@ -257,7 +257,7 @@ public final class LockProofs implements Locks {
         boolean hasProof = false;
         for (Deque<Member> pending = new ArrayDeque<>(chain); !pending.isEmpty(); ) {
             Member next = pending.pop();
-            Predicate<Passage> holds = proxied -> {
+            Predicate<ProxyPassage> holds = proxied -> {
                 HeldLockProof proof = new HeldLockProof(model, member, first, second, onlySession, chain);
                 return !next.isCompiled() && prover.run(proof, next, proxied) && proof.hasSucceeded();
             };
@@ -265,14 +265,14 @@ public final class LockProofs implements Locks {
                     .filter(link -> !link.caller().equals(next))
                     .toList();
             boolean mayBegin = model.mayBegin(next);
-            if ((mayBegin || next.equals(member)) && holds.test(Passage.UNKNOWN)) {
+            if ((mayBegin || next.equals(member)) && holds.test(ProxyPassage.UNKNOWN)) {
                 hasProof = true;
                 continue;
             }
             boolean isEntry =
                     links.isEmpty() || EntryPoints.of(model.graph()).of(next).isPresent();
             boolean holdsBehindProxy = model.spring().advice(next).transaction().isPresent()
-                    && holds.test(isEntry ? model.spring().proxies().ofEntry(next) : Passage.ALWAYS);
+                    && holds.test(isEntry ? model.spring().proxies().ofEntry(next) : ProxyPassage.ALWAYS);
             if (!holdsBehindProxy && (isEntry || (mayBegin && !next.equals(member)))) {
                 return false;
             }

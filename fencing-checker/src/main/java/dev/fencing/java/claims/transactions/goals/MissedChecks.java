@@ -1,29 +1,29 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.claimcheck.GapListener;
-import dev.fencing.code.commit.claimcheck.MissListener;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.interpreter.Goal;
-import dev.fencing.code.commit.interpreter.SiteExecution;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.check.StatementTrait;
-import dev.fencing.table.TableName;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.claimcheck.GapListener;
+import dev.fencing.java.claims.transactions.claimcheck.MissListener;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.interpreter.Goal;
+import dev.fencing.java.claims.transactions.interpreter.SiteExecution;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.StatementRole;
+import dev.fencing.sqlrules.check.StatementTrait;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -141,7 +141,7 @@ final class MissedChecks implements Goal, MissListener, GapListener {
     }
 
     @Override
-    public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+    public State.Result answered(StatementInRun statement, Set<ClaimId> checked, State.Result result) {
         State state = result.state().withMissed(checked, false);
         return (hidingHelper.isPresent() ? writtenBeside(statement, state) : enqueuedIn(statement))
                 .map(table -> enqueue(statement, table, state))
@@ -150,7 +150,7 @@ final class MissedChecks implements Goal, MissListener, GapListener {
     }
 
     /** Returns the helper's claim table if a statement writes, in a transaction, a table that no other rule judges. */
-    private Optional<TableName> writtenBeside(Sent statement, State state) {
+    private Optional<TableName> writtenBeside(StatementInRun statement, State state) {
         if (state.on(statement.connection()).isEmpty()
                 || statement.texts().stream().noneMatch(each -> each.role().has(StatementTrait.WRITES_UNDECLARED))) {
             return Optional.empty();
@@ -168,7 +168,7 @@ final class MissedChecks implements Goal, MissListener, GapListener {
                 .findFirst();
     }
 
-    private Optional<TableName> enqueuedIn(Sent statement) {
+    private Optional<TableName> enqueuedIn(StatementInRun statement) {
         Invocation call = statement.call();
         if (statement.texts().stream().noneMatch(each -> each.role().enqueues())
                 && model.sql().savesJob(call.body(), call.call())
@@ -188,13 +188,14 @@ final class MissedChecks implements Goal, MissListener, GapListener {
                 .map(each -> model.sql().tableOf(each.table()));
     }
 
-    private State enqueue(Sent statement, TableName table, State state) {
+    private State enqueue(StatementInRun statement, TableName table, State state) {
         Invocation call = statement.call();
         Site site = new Site(call.frame().root(call.call()), call.frame().member(), call.span(), BESIDE_MISS, false);
         tables.put(new Position(site.member(), site.at()), table);
         // A new entity counts as a claim of its own, which says nothing about the job that it follows.
-        Tracked values =
-                model.sql().savesJob(call.body(), call.call()) ? Tracked.UNKNOWN : Tracked.from(call.operands());
+        TrackedValue values = model.sql().savesJob(call.body(), call.call())
+                ? TrackedValue.UNKNOWN
+                : TrackedValue.from(call.operands());
         Set<ClaimId> claims = new SiteExecution(
                         call.frame(), site.root(), site.at(), statement.connection(), Set.of(), values, List.of())
                 .claimsIn(state);
@@ -218,12 +219,12 @@ final class MissedChecks implements Goal, MissListener, GapListener {
     @Override
     public void returned(List<State.Result> results) {
         returnsAfterMiss = results.stream()
-                .anyMatch(each -> each.state().marks().stream().anyMatch(Mark.Missed.class::isInstance));
+                .anyMatch(each -> each.state().marks().stream().anyMatch(PathMark.Missed.class::isInstance));
         tellsCaller =
                 results.stream().map(each -> each.value().constant()).distinct().count() > 1
                         && results.stream()
                                 .anyMatch(each -> each.value().constant().isKnown()
-                                        && each.state().marks().stream().anyMatch(Mark.Missed.class::isInstance));
+                                        && each.state().marks().stream().anyMatch(PathMark.Missed.class::isInstance));
     }
 
     private static Site as(String subject, Site site) {

@@ -1,17 +1,17 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.claimcheck.PairingListener;
-import dev.fencing.code.commit.interpreter.OperandGoal;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.claimcheck.PairingListener;
+import dev.fencing.java.claims.transactions.interpreter.OperandGoal;
+import dev.fencing.java.claims.transactions.interpreter.Prover;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -30,7 +30,7 @@ import java.util.function.Function;
  * <p>A call that the run has not met counts as mixing, and so does every call after a limit. The proof of the write is
  * then repeated from this method.
  */
-final class CallOperands implements OperandGoal, PairingListener {
+final class MixedOperands implements OperandGoal, PairingListener {
 
     private final Prover prover;
     private final TransactionModel model;
@@ -40,14 +40,14 @@ final class CallOperands implements OperandGoal, PairingListener {
     private boolean isComplete;
     private boolean breaksPairing;
 
-    CallOperands(Prover prover, Function<Member, Set<ClaimKeys.Pairing>> ofCallee) {
+    MixedOperands(Prover prover, Function<Member, Set<ClaimKeys.Pairing>> ofCallee) {
         this.prover = prover;
         this.model = prover.model();
         this.ofCallee = ofCallee;
     }
 
     void run(Member member) {
-        isComplete = prover.run(this, member, Passage.NEVER);
+        isComplete = prover.run(this, member, ProxyPassage.NEVER);
     }
 
     boolean mayMix(Expression call) {
@@ -81,12 +81,14 @@ final class CallOperands implements OperandGoal, PairingListener {
                     .allMatch(each -> keys.holds(each, call.receiver(), call.arguments()));
         }
         // A task is the first argument of the call that starts it, and so is an event.
-        Tracked task = call.arguments().stream().findFirst().orElse(Tracked.UNKNOWN);
+        TrackedValue task = call.arguments().stream().findFirst().orElse(TrackedValue.UNKNOWN);
         for (Member callee : model.indirectCallees(body, call.call())) {
             mixes |= !ofCallee.apply(callee).stream().allMatch(each -> keys.holds(each, task, call.arguments()));
         }
         breaksPairing |= mixes;
         mixing.merge(
-                call.span(), mixes || Tracked.from(call.operands()).claims().size() > 1, Boolean::logicalOr);
+                call.span(),
+                mixes || TrackedValue.from(call.operands()).claims().size() > 1,
+                Boolean::logicalOr);
     }
 }

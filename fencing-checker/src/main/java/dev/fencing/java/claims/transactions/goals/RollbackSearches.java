@@ -1,10 +1,10 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.commit.interpreter.Prover;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.java.claims.transactions.interpreter.Prover;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,28 +1,28 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.interpreter.Goal;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.rows.ComparisonListener;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.execution.HandOffs;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.BackgroundWork;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.Rule;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.interpreter.Goal;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.rows.ComparisonListener;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.jobs.execution.HandOffs;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.libraries.BackgroundWork;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -71,7 +71,7 @@ final class RolledBackClaims implements Goal, ComparisonListener {
     public void ended(State.Result end) {
         letsClaimOut |= Stream.concat(
                         Stream.of(end.value()), end.state().values().ofNamedFields())
-                .anyMatch(value -> value.has(Tracked.Taint.UNCOMMITTED));
+                .anyMatch(value -> value.has(TrackedValue.Taint.UNCOMMITTED));
     }
 
     @Override
@@ -93,7 +93,7 @@ final class RolledBackClaims implements Goal, ComparisonListener {
 
     @Override
     public boolean needs(Member callee, State state) {
-        return (state.marks().contains(new Mark.RolledBack()) || isUncommitted(state))
+        return (state.marks().contains(new PathMark.RolledBack()) || isUncommitted(state))
                 && (model.has(callee, Effect.CHECKS) || model.claimMethods().isGivenClaim(callee));
     }
 
@@ -105,7 +105,7 @@ final class RolledBackClaims implements Goal, ComparisonListener {
     @Override
     public void calling(Invocation call, State state) {
         if (!isUncommitted(state)
-                || call.operands().stream().noneMatch(each -> each.has(Tracked.Taint.UNCOMMITTED))
+                || call.operands().stream().noneMatch(each -> each.has(TrackedValue.Taint.UNCOMMITTED))
                 || !startsWorker(call)) {
             return;
         }
@@ -123,20 +123,20 @@ final class RolledBackClaims implements Goal, ComparisonListener {
     @Override
     public State.Result claimed(State.Result result) {
         State state = result.state()
-                .unmarked(Mark.RolledBack.class::isInstance)
+                .unmarked(PathMark.RolledBack.class::isInstance)
                 .replacing(
-                        value -> value.has(Tracked.Taint.UNCOMMITTED),
-                        value -> value.without(Tracked.Taint.UNCOMMITTED));
+                        value -> value.has(TrackedValue.Taint.UNCOMMITTED),
+                        value -> value.without(TrackedValue.Taint.UNCOMMITTED));
         return state.transactions().keySet().stream()
                 .filter(claiming::contains)
                 .findFirst()
-                .map(connection -> state.marked(new Mark.Uncommitted(connection))
-                        .giving(result.value().tainted(Set.of(Tracked.Taint.UNCOMMITTED))))
+                .map(connection -> state.marked(new PathMark.Uncommitted(connection))
+                        .giving(result.value().tainted(Set.of(TrackedValue.Taint.UNCOMMITTED))))
                 .orElse(state.giving(result.value()));
     }
 
     @Override
-    public State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+    public State.Result answered(StatementInRun statement, Set<ClaimId> checked, State.Result result) {
         Invocation call = statement.call();
         if (statement.belongsToClaim()) {
             claiming.add(statement.connection());
@@ -146,7 +146,7 @@ final class RolledBackClaims implements Goal, ComparisonListener {
             }
             // The claim method itself may hand on what its statements return.
             if (isUncommitted(result.state())) {
-                return result.with(result.value().tainted(Set.of(Tracked.Taint.UNCOMMITTED)));
+                return result.with(result.value().tainted(Set.of(TrackedValue.Taint.UNCOMMITTED)));
             }
             return statement.texts().stream().anyMatch(text -> text.role().locksClaims()) ? claimed(result) : result;
         }
@@ -166,10 +166,10 @@ final class RolledBackClaims implements Goal, ComparisonListener {
     }
 
     @Override
-    public void compared(Frame frame, Expression test, ClaimTable table, Tracked epoch, State state) {
-        if (state.marks().contains(new Mark.RolledBack())
+    public void compared(Frame frame, Expression test, ClaimTable table, TrackedValue epoch, State state) {
+        if (state.marks().contains(new PathMark.RolledBack())
                 && repeatsEpochs.test(table)
-                && epoch.has(Tracked.Taint.UNCOMMITTED)) {
+                && epoch.has(TrackedValue.Taint.UNCOMMITTED)) {
             report(
                     frame,
                     test,
@@ -181,7 +181,7 @@ final class RolledBackClaims implements Goal, ComparisonListener {
     /** A callback that may run after the commit keeps the mark, but not the transaction. */
     private static boolean isUncommitted(State state) {
         return state.marks().stream()
-                .anyMatch(mark -> mark instanceof Mark.Uncommitted open
+                .anyMatch(mark -> mark instanceof PathMark.Uncommitted open
                         && state.on(open.connection()).isPresent());
     }
 

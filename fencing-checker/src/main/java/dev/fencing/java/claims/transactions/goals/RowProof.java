@@ -1,23 +1,23 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.claimcheck.GapListener;
-import dev.fencing.code.commit.claimcheck.PairingListener;
-import dev.fencing.code.commit.interpreter.SiteGoal;
-import dev.fencing.code.commit.program.KeyFields;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.rows.RowListener;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.claimcheck.GapListener;
+import dev.fencing.java.claims.transactions.claimcheck.PairingListener;
+import dev.fencing.java.claims.transactions.interpreter.SiteGoal;
+import dev.fencing.java.claims.transactions.model.KeyFields;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.rows.RowListener;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -113,7 +113,7 @@ abstract class RowProof implements SiteGoal, RowListener, GapListener, PairingLi
     }
 
     @Override
-    public void locked(List<Tracked> key) {
+    public void locked(List<TrackedValue> key) {
         key.forEach(each -> each.identity().ifPresent(name -> keyFields.addAll(name.path())));
     }
 

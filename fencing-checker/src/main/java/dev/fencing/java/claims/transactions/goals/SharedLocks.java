@@ -1,10 +1,10 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.rule.check.StatementRole;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;

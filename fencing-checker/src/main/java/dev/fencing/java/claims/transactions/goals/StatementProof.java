@@ -1,17 +1,17 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.interpreter.SiteExecution;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.rows.Rows;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Span;
-import dev.fencing.table.RowLock;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.interpreter.SiteExecution;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.rows.LockedRowStore;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.RowLock;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -68,7 +68,7 @@ final class StatementProof extends RowProof {
     }
 
     @Override
-    public void sent(Sent statement, Rows rows, State state) {
+    public void sent(StatementInRun statement, LockedRowStore rows, State state) {
         Invocation call = statement.call();
         if (needsRow && !call.sites().isEmpty()) {
             RowLock weakest = statement.texts().stream()
@@ -85,7 +85,7 @@ final class StatementProof extends RowProof {
         }
     }
 
-    private RowLock lockOf(Sent statement, ExecutedSql.Sql text, Rows rows, State state) {
+    private RowLock lockOf(StatementInRun statement, ExecutedSql.Sql text, LockedRowStore rows, State state) {
         return text.role().rowWrite().stream()
                 .flatMap(write -> rows.withKey(
                         model.sql().tableOf(write.table()),

@@ -1,30 +1,30 @@
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.claimcheck.FlawListener;
-import dev.fencing.code.commit.claimcheck.GapListener;
-import dev.fencing.code.commit.claimcheck.PairingListener;
-import dev.fencing.code.commit.interpreter.SiteExecution;
-import dev.fencing.code.commit.interpreter.SiteGoal;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.paths.PathWrite;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.check.StatementRole;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.claimcheck.FlawListener;
+import dev.fencing.java.claims.transactions.claimcheck.GapListener;
+import dev.fencing.java.claims.transactions.claimcheck.PairingListener;
+import dev.fencing.java.claims.transactions.interpreter.SiteExecution;
+import dev.fencing.java.claims.transactions.interpreter.SiteGoal;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.jobs.paths.PathWrite;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -132,7 +132,8 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
     public State execute(SiteExecution execution, State before) {
         Frame frame = execution.frame();
         findMismatches(frame, execution.root(), execution.at(), execution.values(), execution::roles);
-        Set<ClaimId> seen = execution.values().has(Tracked.Taint.CANDIDATE) ? Set.of(ClaimId.CANDIDATES) : Set.of();
+        Set<ClaimId> seen =
+                execution.values().has(TrackedValue.Taint.CANDIDATE) ? Set.of(ClaimId.CANDIDATES) : Set.of();
         State state = before;
         for (Site site : execution.sites()) {
             met.add(site);
@@ -165,12 +166,13 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
                     frame,
                     frame.root(call.call()),
                     call.span(),
-                    Tracked.from(call.operands()),
+                    TrackedValue.from(call.operands()),
                     () -> model.sql().passedTo(frame.member(), call.span()));
         }
     }
 
-    private void findMismatches(Frame frame, Span root, Span at, Tracked values, Supplier<List<StatementRole>> roles) {
+    private void findMismatches(
+            Frame frame, Span root, Span at, TrackedValue values, Supplier<List<StatementRole>> roles) {
         if (values.claims().size() > 1) {
             roles.get()
                     .forEach(role -> role.checkedTable()
@@ -203,12 +205,12 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
         }
     }
 
-    private static boolean isUnclaimed(Tracked value) {
+    private static boolean isUnclaimed(TrackedValue value) {
         return value.claims().isEmpty() && value.closure().isEmpty();
     }
 
     private boolean isWholeClaim(Invocation call, int position) {
-        Tracked value = call.arguments().get(position);
+        TrackedValue value = call.arguments().get(position);
         if (value.claims().size() != 1
                 || call.arguments().size() != call.call().arguments().size()) {
             return false;

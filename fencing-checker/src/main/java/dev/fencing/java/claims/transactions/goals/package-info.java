@@ -3,6 +3,6 @@
  * start at {@code TransactionProofs} and {@code CheckedWrites}.
  */
 @NullMarked
-package dev.fencing.code.commit.goals;
+package dev.fencing.java.claims.transactions.goals;
 
 import org.jspecify.annotations.NullMarked;

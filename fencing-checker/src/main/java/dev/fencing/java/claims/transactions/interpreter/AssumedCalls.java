@@ -1,14 +1,14 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.execution.ProxyTracer;
-import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.Member;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.jobs.execution.ProxyTracer;
+import dev.fencing.java.libraries.ThreadTransactions;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.resolve.Member;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -67,12 +67,13 @@ record AssumedCalls(Interpreter run) {
         return run
                 .repeat(List.of(entry), head -> head.stream().flatMap(afterOne).toList())
                 .stream()
-                .map(state -> state.giving(Tracked.UNKNOWN))
+                .map(state -> state.giving(TrackedValue.UNKNOWN))
                 .toList();
     }
 
     private List<State.Result> listener(Invocation event, Member method, State state) {
         Boundaries.Code code = (inner, self, start) -> run.calls.body(event.in(inner, self), method, start);
-        return run.boundaries.enter(event.frame(), method, event.span(), Passage.ALWAYS, Tracked.INPUT, state, code);
+        return run.boundaries.enter(
+                event.frame(), method, event.span(), ProxyPassage.ALWAYS, TrackedValue.INPUT, state, code);
     }
 }

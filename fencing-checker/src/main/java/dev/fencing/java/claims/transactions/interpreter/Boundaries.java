@@ -1,30 +1,30 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.spring.ProxyAdvice;
-import dev.fencing.code.commit.spring.TransactionRules;
-import dev.fencing.code.commit.spring.Wiring;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedClosure;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.jobs.spring.ProxyAdvice;
+import dev.fencing.java.jobs.spring.TransactionRules;
+import dev.fencing.java.jobs.spring.TransactionWiring;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,12 +49,12 @@ record Boundaries(Interpreter run) {
 
     /** The code inside a boundary. {@code self} is the object on which it runs. */
     interface Code {
-        List<State.Result> run(Frame frame, Tracked self, State state);
+        List<State.Result> run(Frame frame, TrackedValue self, State state);
     }
 
     /** Calls a method. If the call may or may not pass its bean's proxy, both ways are followed. */
     List<State.Result> enter(
-            Frame frame, Member method, Span at, Passage proxied, Tracked self, State state, Code body) {
+            Frame frame, Member method, Span at, ProxyPassage proxied, TrackedValue self, State state, Code body) {
         Code code = (inner, object, start) -> body.run(inner, object, run.tracker.loaded.advised(inner, method, start));
         ProxyAdvice advice = run.model.spring().advice(method);
         if (advice.isJdbiTransaction()) {
@@ -79,7 +79,7 @@ record Boundaries(Interpreter run) {
         if (proxied.mayPass() && advice.isAsynchronous()) {
             results.add(run.detached
                     .interpret(frame, at, state, false, (inner, start) -> advised(inner, method, at, self, start, code))
-                    .giving(Tracked.UNKNOWN));
+                    .giving(TrackedValue.UNKNOWN));
         } else if (proxied.mayPass()) {
             results.addAll(intercepted(
                     frame,
@@ -90,7 +90,7 @@ record Boundaries(Interpreter run) {
         return results;
     }
 
-    private List<State.Result> advised(Frame frame, Member method, Span at, Tracked self, State state, Code code) {
+    private List<State.Result> advised(Frame frame, Member method, Span at, TrackedValue self, State state, Code code) {
         ProxyAdvice advice = run.model.spring().advice(method);
         advice.doubt().filter(any -> run.model.has(method, Effect.CHECKS)).ifPresent(run.hooks.flaws::flaw);
         Code intercepted = (outer, object, entry) ->
@@ -136,18 +136,18 @@ record Boundaries(Interpreter run) {
                     return ends;
                 })
                 .stream()
-                .map(state -> state.giving(Tracked.UNKNOWN))
+                .map(state -> state.giving(TrackedValue.UNKNOWN))
                 .toList();
     }
 
     /** Evaluates a call that runs its callback in a transaction, or on a connection of its own. */
     Optional<List<State.Result>> callback(Invocation call, State entry) {
         Frame frame = call.frame();
-        List<Tracked> arguments = call.arguments();
+        List<TrackedValue> arguments = call.arguments();
         if (arguments.isEmpty() || arguments.get(arguments.size() - 1).closure().isEmpty()) {
             return Optional.empty();
         }
-        Closure closure = arguments.get(arguments.size() - 1).closure().orElseThrow();
+        TrackedClosure closure = arguments.get(arguments.size() - 1).closure().orElseThrow();
         Code code = (inner, handle, state) -> run.closure(inner, closure, List.of(handle), state);
         Span at = call.span();
         String name = "the callback of " + call.name() + "() in " + frame.name();
@@ -166,15 +166,15 @@ record Boundaries(Interpreter run) {
                     .flatMap(each -> ofSpring(frame, at, each, thrown -> true, name, entry, code).stream())
                     .toList());
         } else if (frame.body().operations(call.call()).stream().anyMatch(Operation.Passes.class::isInstance)
-                && Transactions.passesHandle(call.name())) {
+                && TransactionApis.passesHandle(call.name())) {
             return Optional.of(ofLibrary(
-                    frame, at, call.receiver(), entry, !Transactions.nestsBySavepoint(call.name()), name, code));
+                    frame, at, call.receiver(), entry, !TransactionApis.nestsBySavepoint(call.name()), name, code));
         } else if (StatementApis.lendsHandle(call.owner(), call.name())) {
             ConnectionId connection = ConnectionId.ofSession(run.stack.place(frame, at));
             return Optional.of(around(
                     frame,
                     entry.disconnect(connection),
-                    Tracked.on(connection),
+                    TrackedValue.on(connection),
                     code,
                     (state, thrown) -> run.ends.commit(state, connection, Gap.mayCommit(name))));
         }
@@ -182,7 +182,7 @@ record Boundaries(Interpreter run) {
     }
 
     private Set<Propagation> ofTemplate(Invocation call) {
-        Wiring wiring = run.model.spring().wiring();
+        TransactionWiring wiring = run.model.spring().wiring();
         Member member = call.frame().member();
         Expression template = call.body().receiver(call.call());
         Set<Propagation> known = wiring.propagations(member, template, run.trustsWiring);
@@ -205,7 +205,7 @@ record Boundaries(Interpreter run) {
             Frame frame,
             Span at,
             Propagation propagation,
-            Predicate<Thrown> rollsBack,
+            Predicate<ThrownType> rollsBack,
             String name,
             State entry,
             Code code) {
@@ -215,7 +215,7 @@ record Boundaries(Interpreter run) {
             return around(
                     frame,
                     entry,
-                    Tracked.on(scope.thread()),
+                    TrackedValue.on(scope.thread()),
                     code,
                     (state, thrown) -> thrown.filter(rollsBack).isPresent()
                             ? state.update(scope.thread(), Transaction::markedForRollback)
@@ -224,7 +224,7 @@ record Boundaries(Interpreter run) {
         ConnectionId connection = joins ? scope.thread() : ConnectionId.ofTransaction(run.stack.place(frame, at));
         if (!propagation.ensuresTransaction()) {
             Frame inner = frame.with(scope.on(connection, connection).doubting(GapKind.UNKNOWN_BOUNDARY.of(name)));
-            return code.run(inner, Tracked.on(ConnectionId.UNKNOWN), entry);
+            return code.run(inner, TrackedValue.on(ConnectionId.UNKNOWN), entry);
         }
         // A savepoint is proved like a transaction of its own, but a rollback to it does not undo the changes to
         // entities.
@@ -242,7 +242,11 @@ record Boundaries(Interpreter run) {
         Transaction begun =
                 Transaction.begin(false).check(keepsLocks.apply(entry).isPresent() ? outer : Set.of());
         return around(
-                inner, entry.with(connection, Optional.of(begun)), Tracked.on(connection), code, (open, thrown) -> {
+                inner,
+                entry.with(connection, Optional.of(begun)),
+                TrackedValue.on(connection),
+                code,
+                (open, thrown) -> {
                     State state = run.tracker.loaded.ending(connection, open);
                     if (followsCommit) {
                         run.ends.mayCommit(state, Gap.AFTER_COMMIT);
@@ -272,7 +276,7 @@ record Boundaries(Interpreter run) {
      * transaction, it does not roll back on an exception.
      */
     private List<State.Result> ofLibrary(
-            Frame frame, Span at, Tracked receiver, State entry, boolean mayJoin, String name, Code code) {
+            Frame frame, Span at, TrackedValue receiver, State entry, boolean mayJoin, String name, Code code) {
         boolean isNested = !entry.transactions().isEmpty();
         if (mayJoin && entry.on(receiver.connection()).isPresent()) {
             return code.run(frame, receiver, entry);
@@ -287,7 +291,7 @@ record Boundaries(Interpreter run) {
         State start = run.ends
                 .mayCommit(keepsHandle ? entry : entry.disconnect(connection), outer)
                 .with(connection, Optional.of(Transaction.begin(false)));
-        return around(frame, start, Tracked.on(connection), code, (state, thrown) -> {
+        return around(frame, start, TrackedValue.on(connection), code, (state, thrown) -> {
             if (thrown.isPresent() && rollsBack) {
                 return run.ends.mayCommit(state.rolledBack(connection), outer);
             }
@@ -299,7 +303,11 @@ record Boundaries(Interpreter run) {
 
     /** Runs code, and then its end on each path, with the exception of that path. */
     private static List<State.Result> around(
-            Frame frame, State entry, Tracked handle, Code code, BiFunction<State, Optional<Thrown>, State> end) {
+            Frame frame,
+            State entry,
+            TrackedValue handle,
+            Code code,
+            BiFunction<State, Optional<ThrownType>, State> end) {
         Frame inner = frame.nested();
         List<State.Result> results = code.run(inner, handle, entry).stream()
                 .map(each -> end.apply(each.state(), Optional.empty()).giving(each.value()))
@@ -307,7 +315,7 @@ record Boundaries(Interpreter run) {
         inner.exits()
                 .all()
                 .forEach(exit -> frame.exits().add(exit.in(end.apply(exit.state(), Optional.of(exit.thrown())))));
-        results.forEach(each -> frame.exits().raise(each.state(), Thrown.OF_LIBRARY));
+        results.forEach(each -> frame.exits().raise(each.state(), ThrownType.OF_LIBRARY));
         return results;
     }
 }

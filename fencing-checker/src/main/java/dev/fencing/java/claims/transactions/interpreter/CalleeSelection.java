@@ -1,18 +1,18 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -137,7 +137,7 @@ record CalleeSelection(Interpreter run) {
     /**
      * Whether a callee can run code or statements through a value: a callback, a connection or a prepared statement.
      */
-    private static boolean canBeRun(Tracked value) {
+    private static boolean canBeRun(TrackedValue value) {
         return value.closure().isPresent()
                 || !value.connection().isNone()
                 || !value.handle().prepared().isEmpty();

@@ -1,19 +1,19 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.library.SpringTransactions;
-import dev.fencing.code.library.StatementApis;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.libraries.SpringTransactions;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.resolve.Position;
 import java.util.Optional;
 import java.util.Set;
 
@@ -45,9 +45,11 @@ record ConnectionCalls(Interpreter run) {
                     .allMatch(pool -> run.model.spring().wiring().isOwnPool(frame.member(), pool));
             ConnectionId lent = joins ? lent(call, frame.scope().thread(), state) : ConnectionId.UNKNOWN;
             run.failures.ofLibrary(call, state, state);
-            return Optional.of((lent.keepsSession() ? forget(state, lent, frame) : state).giving(Tracked.on(lent)));
+            return Optional.of(
+                    (lent.keepsSession() ? forget(state, lent, frame) : state).giving(TrackedValue.on(lent)));
         } else if (SpringTransactions.returnsStatus(owner, call.name())) {
-            return Optional.of(state.giving(Tracked.on(frame.scope().aspect().or(ConnectionId.UNKNOWN))));
+            return Optional.of(
+                    state.giving(TrackedValue.on(frame.scope().aspect().or(ConnectionId.UNKNOWN))));
         } else if (StatementApis.releasesThreadConnection(owner, call.name())) {
             ConnectionId released = call.arguments().isEmpty()
                     ? ConnectionId.UNKNOWN
@@ -55,25 +57,25 @@ record ConnectionCalls(Interpreter run) {
             State after = released.keepsSession()
                     ? closed(state, released, Gap.mayCommit("releasing the connection in " + frame.name()))
                     : state;
-            return Optional.of(after.giving(Tracked.UNKNOWN));
+            return Optional.of(after.giving(TrackedValue.UNKNOWN));
         } else if (StatementApis.setsSavepoint(call.name())
                 && state.on(connection).isPresent()
                 && run.model.assumptions().mayCover(Premise.SAME_TRANSACTION)) {
             run.failures.ofLibrary(call, state, state);
             return state.on(connection)
-                    .map(open -> state.giving(Tracked.UNKNOWN.holding(new Savepoint(connection, open.held()))));
+                    .map(open -> state.giving(TrackedValue.UNKNOWN.holding(new Savepoint(connection, open.held()))));
         } else if (call.name().equals("setRollbackOnly")) {
             return Optional.of(
-                    state.update(connection, Transaction::markedForRollback).giving(Tracked.UNKNOWN));
+                    state.update(connection, Transaction::markedForRollback).giving(TrackedValue.UNKNOWN));
         } else if (connection.isNone() && StatementApis.opensConnection(owner, call.name())) {
             run.failures.ofLibrary(call, state, state);
             ConnectionId opened = ConnectionId.ofSession(run.stack.place(frame, call.span()));
-            return Optional.of(forget(state, opened, frame).giving(Tracked.on(opened)));
+            return Optional.of(forget(state, opened, frame).giving(TrackedValue.on(opened)));
         } else if (run.model.sql().controls(frame.body(), call.call())
                 || (call.name().equals("close") && StatementApis.keepsConnection(owner))) {
             State after = control(call, run.detached.escape(frame, call.arguments(), state));
             run.failures.ofLibrary(call, after, after);
-            return Optional.of(after.giving(call.name().equals("begin") ? call.receiver() : Tracked.UNKNOWN));
+            return Optional.of(after.giving(call.name().equals("begin") ? call.receiver() : TrackedValue.UNKNOWN));
         }
         return Optional.empty();
     }
@@ -95,17 +97,18 @@ record ConnectionCalls(Interpreter run) {
 
     private State control(Invocation call, State state) {
         ConnectionId connection = call.receiver().connection();
-        Constant argument = call.arguments().isEmpty()
-                ? Constant.UNKNOWN
+        TrackedConstant argument = call.arguments().isEmpty()
+                ? TrackedConstant.UNKNOWN
                 : call.arguments().get(0).constant();
-        Gap fault = Gap.mayCommit(call.name() + "(" + (argument.isBoolean() ? argument.equals(Constant.TRUE) : "")
-                + ") in " + call.frame().name());
+        Gap fault =
+                Gap.mayCommit(call.name() + "(" + (argument.isBoolean() ? argument.equals(TrackedConstant.TRUE) : "")
+                        + ") in " + call.frame().name());
         // The transaction of an entity manager, say, is not that of the connection from which it was taken.
         boolean isKnown = !connection.isNone() && StatementApis.keepsConnection(call.owner());
         Optional<Transaction> open = isKnown ? state.on(connection) : Optional.empty();
         if (isKnown
                 && (call.name().equals("begin")
-                        || (call.name().equals("setAutoCommit") && argument.equals(Constant.FALSE)))) {
+                        || (call.name().equals("setAutoCommit") && argument.equals(TrackedConstant.FALSE)))) {
             return open.isPresent()
                     ? state
                     : state.with(
@@ -113,7 +116,7 @@ record ConnectionCalls(Interpreter run) {
                             Optional.of(Transaction.begin(!call.name().equals("begin"))));
         } else if (StatementApis.undoesPart(call.name(), call.arguments().size())) {
             return call.arguments().stream()
-                    .map(Tracked::object)
+                    .map(TrackedValue::object)
                     .filter(Savepoint.class::isInstance)
                     .map(Savepoint.class::cast)
                     .findFirst()

@@ -1,18 +1,18 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.library.ConnectionWrappers;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.resolve.StaticType;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.libraries.ConnectionWrappers;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.resolve.StaticType;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,27 +29,28 @@ import java.util.stream.Collectors;
  * <p>An object keeps the connection from which it was made. One that leads back to the pool has an unknown connection,
  * on which nothing is proved.
  */
-record Handles(Interpreter run) {
+record ConnectionHandles(Interpreter run) {
 
     /** Returns the database object that a call's result is made from: its receiver, or what a wrapper is given. */
-    Tracked.Handle ofResult(Invocation call, StaticType type) {
+    TrackedValue.Handle ofResult(Invocation call, StaticType type) {
         Set<Site> own = call.sites().stream()
                 .filter(site -> !run.model.changesEntity(call.body(), call.call(), site))
                 .collect(Collectors.toSet());
-        Tracked.Handle handle =
+        TrackedValue.Handle handle =
                 wraps(call) ? call.arguments().get(0).handle() : call.receiver().handle();
         Set<Site> prepared = call.arguments().stream()
                 .map(each -> each.handle().prepared())
                 .reduce(ClaimId.union(handle.prepared(), own), ClaimId::union);
         return (Containers.isValue(type.name()) && !type.guessed()) || QueryResults.readsColumn(call.name())
-                ? Tracked.Handle.NONE
-                : new Tracked.Handle(connectionOfResult(call, type, handle.connection()), handle.context(), prepared);
+                ? TrackedValue.Handle.NONE
+                : new TrackedValue.Handle(
+                        connectionOfResult(call, type, handle.connection()), handle.context(), prepared);
     }
 
     /** Marks the result of a query as belonging to the current persistence context. */
-    static Tracked loaded(Frame frame, Tracked value) {
+    static TrackedValue loaded(Frame frame, TrackedValue value) {
         return value.asExact(false)
-                .with(new Tracked.Handle(
+                .with(new TrackedValue.Handle(
                         value.connection(),
                         frame.scope().context(),
                         value.handle().prepared()));

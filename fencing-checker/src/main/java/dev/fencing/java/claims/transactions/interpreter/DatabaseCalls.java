@@ -1,32 +1,32 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.claimcheck.CheckResults;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.spring.Wiring;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.check.StatementTrait;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimCheckValues;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedClosure;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.jobs.spring.TransactionWiring;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sqlrules.check.StatementRole;
+import dev.fencing.sqlrules.check.StatementTrait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 record DatabaseCalls(Interpreter run) {
 
     /** The change of an entity is written by the persistence context that has loaded it. */
-    State changeEntity(Frame frame, Expression change, Tracked entity, List<Tracked> operands, State state) {
+    State changeEntity(Frame frame, Expression change, TrackedValue entity, List<TrackedValue> operands, State state) {
         Set<Site> sites = run.hooks.sites.sitesAt(frame.root(change), frame.body(), Optional.of(change)).stream()
                 .filter(site -> run.model.changesEntity(frame.body(), change, site))
                 .collect(Collectors.toSet());
@@ -70,7 +70,13 @@ record DatabaseCalls(Interpreter run) {
                 : loader;
         return run.hooks.sites.execute(
                 new SiteExecution(
-                        frame, frame.root(change), change.span(), context, sites, Tracked.from(operands), List.of()),
+                        frame,
+                        frame.root(change),
+                        change.span(),
+                        context,
+                        sites,
+                        TrackedValue.from(operands),
+                        List.of()),
                 state);
     }
 
@@ -80,7 +86,7 @@ record DatabaseCalls(Interpreter run) {
         ConnectionId connection = connection(call, joinsThread(call, entry));
         List<ExecutedSql.Sql> sql =
                 run.model.sql().of(frame.body(), call.call(), frame.call().callers());
-        Optional<Closure> callback = call.closures().findFirst();
+        Optional<TrackedClosure> callback = call.closures().findFirst();
         boolean passesConnection = callback.isPresent()
                 && call.arguments().get(0).closure().isPresent()
                 && frame.body().operations(call.call()).contains(new Operation.Passes("java.sql.Connection"));
@@ -90,10 +96,10 @@ record DatabaseCalls(Interpreter run) {
                     connection,
                     sql,
                     run.detached.escape(frame, call.arguments(), entry),
-                    (state, found) -> CheckResults.ofLibrary(call, sql.get(0), found, state));
+                    (state, found) -> ClaimCheckValues.ofLibrary(call, sql.get(0), found, state));
         }
         // The template executes the statement that the callback prepares.
-        Tracked given = Tracked.on(run.connections.lent(call, connection, entry));
+        TrackedValue given = TrackedValue.on(run.connections.lent(call, connection, entry));
         return run
                 .closure(
                         frame,
@@ -107,8 +113,8 @@ record DatabaseCalls(Interpreter run) {
                                         : run.connections.forget(entry, given.connection(), frame)))
                 .stream()
                 .flatMap(each -> {
-                    List<Tracked> operands = Stream.concat(
-                                    Stream.of(each.value().is(Constant.UNKNOWN)), call.arguments().stream())
+                    List<TrackedValue> operands = Stream.concat(
+                                    Stream.of(each.value().is(TrackedConstant.UNKNOWN)), call.arguments().stream())
                             .toList();
                     boolean hasRun = !StatementApis.executesPrepared(call.name());
                     Invocation whole = new Invocation(frame, call.call(), call.receiver(), operands, call.sites());
@@ -122,7 +128,7 @@ record DatabaseCalls(Interpreter run) {
                                     connection,
                                     prepared,
                                     each.state(),
-                                    (state, found) -> List.of(state.giving(Tracked.UNKNOWN)))
+                                    (state, found) -> List.of(state.giving(TrackedValue.UNKNOWN)))
                                     .stream();
                 })
                 .toList();
@@ -145,18 +151,18 @@ record DatabaseCalls(Interpreter run) {
         State state = run.detached.escape(frame, call.arguments(), entry);
         run.model
                 .thrownBy(method)
-                .forEach(type -> frame.exits().raise(state.updateAll(Transaction::restarted), Thrown.anyOf(type)));
+                .forEach(type -> frame.exits().raise(state.updateAll(Transaction::restarted), ThrownType.anyOf(type)));
         return execute(
                 call,
                 connection,
                 sql,
                 state,
-                (after, found) -> new CheckResults(run.model)
+                (after, found) -> new ClaimCheckValues(run.model)
                         .ofDeclared(method, sql.get(0).role(), found, after));
     }
 
     private boolean joinsThread(Invocation call, State state) {
-        Wiring wiring = run.model.spring().wiring();
+        TransactionWiring wiring = run.model.spring().wiring();
         Member member = call.frame().member();
         return wiring.joinsThread(member, call.call(), run.trustsWiring)
                 || (state.isInTransaction()
@@ -208,7 +214,7 @@ record DatabaseCalls(Interpreter run) {
         Set<Site> sites = call.operands().stream()
                 .map(each -> each.handle().prepared())
                 .reduce(ClaimId.union(call.sites(), frame.call().sites()), ClaimId::union);
-        Tracked value = Handles.loaded(frame, Tracked.from(call.operands()));
+        TrackedValue value = ConnectionHandles.loaded(frame, TrackedValue.from(call.operands()));
         boolean isLate = sites.stream().anyMatch(Site::managed)
                 && connection.equals(frame.scope().thread());
         UnaryOperator<State> commits = state -> roles.stream().anyMatch(StatementRole::mayCommit)
@@ -229,8 +235,8 @@ record DatabaseCalls(Interpreter run) {
         run.failures.ofLibrary(call, state, state.updateAll(Transaction::restarted));
         Set<ClaimId> claims = run.checks.of(call, connection, sql, state);
         StaticType type = call.type();
-        Tracked result = Containers.isValue(type.name()) ? value.with(Tracked.Handle.NONE) : value;
-        Sent statement = new Sent(run.stack, run.checks, call, connection, sql);
+        TrackedValue result = Containers.isValue(type.name()) ? value.with(TrackedValue.Handle.NONE) : value;
+        StatementInRun statement = new StatementInRun(run.stack, run.checks, call, connection, sql);
         if (claims.isEmpty()) {
             // A claim's other values, such as the worker's name, are also those of jobs that it has not won.
             boolean isSearch = roles.stream().anyMatch(role -> role.has(StatementTrait.SEARCHES_JOBS))
@@ -283,7 +289,7 @@ record DatabaseCalls(Interpreter run) {
                 Gap.NO_CHECK);
     }
 
-    private List<State.Result> answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+    private List<State.Result> answered(StatementInRun statement, Set<ClaimId> checked, State.Result result) {
         return run.tracker.queries.answered(
                 statement, !checked.isEmpty(), run.goal.answered(statement, checked, result));
     }

@@ -1,16 +1,16 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Exits;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedClosure;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,11 +34,12 @@ import java.util.function.Predicate;
 record DetachedCode(Interpreter run) {
 
     /** Runs the closures among some values as code whose time and thread are unknown. */
-    State escape(Frame frame, List<Tracked> values, State before) {
+    State escape(Frame frame, List<TrackedValue> values, State before) {
         State state = before;
-        for (Closure closure :
+        for (TrackedClosure closure :
                 values.stream().flatMap(each -> each.closure().stream()).toList()) {
-            List<Tracked> given = Collections.nCopies(Math.max(1, closure.parameters()), Tracked.from(values));
+            List<TrackedValue> given =
+                    Collections.nCopies(Math.max(1, closure.parameters()), TrackedValue.from(values));
             state = interpret(
                     frame,
                     closure.code().span(),
@@ -63,8 +64,8 @@ record DetachedCode(Interpreter run) {
                 state.values(),
                 Map.of(ConnectionId.CALLER, Transaction.begin(false).check(Set.of(ClaimId.OF_CALLER))),
                 (state.isInTransaction() && !maySwallow
-                                ? state.unmarked(Mark.IgnoresCaller.class::isInstance)
-                                : state.marked(new Mark.IgnoresCaller()))
+                                ? state.unmarked(PathMark.IgnoresCaller.class::isInstance)
+                                : state.marked(new PathMark.IgnoresCaller()))
                         .unmarked(DetachedCode::isOfOpenContext)
                         .marks(),
                 state.position());
@@ -83,7 +84,7 @@ record DetachedCode(Interpreter run) {
         ends.forEach(each -> run.ends.mayCommit(each, Gap.CALLBACK));
         // The containers that it has filled now depend on its claims.
         State after = run.tracker.loaded.count() > loads
-                ? run.tracker.loaded.add(frame, at, Mark.Loaded.How.POSSIBLY, state)
+                ? run.tracker.loaded.add(frame, at, PathMark.Loaded.How.POSSIBLY, state)
                 : state;
         for (State end : ends) {
             after = after.absorb(end);
@@ -101,8 +102,9 @@ record DetachedCode(Interpreter run) {
      * Whether a mark is about the persistence context of a caller's transaction. The code gets other contexts, and its
      * caller goes on with its own marks. So without these, paths that differ only in them share one outcome.
      */
-    private static boolean isOfOpenContext(Mark mark) {
-        return mark instanceof Mark.Unflushed
-                || (mark instanceof Mark.Loaded loaded && !loaded.connection().isNone());
+    private static boolean isOfOpenContext(PathMark mark) {
+        return mark instanceof PathMark.Unflushed
+                || (mark instanceof PathMark.Loaded loaded
+                        && !loaded.connection().isNone());
     }
 }

@@ -1,20 +1,20 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Finds the parameters through which a method that gets a claim by itself may be given the values of another job: the
- * results of an earlier claim, or candidates. Its own claim does not cover those. {@code CallOperands} cannot show
+ * results of an earlier claim, or candidates. Its own claim does not cover those. {@code MixedOperands} cannot show
  * this, because the path of a write begins at its claim.
  *
  * <pre>{@code
@@ -30,7 +30,7 @@ final class EarlierValues {
 
     private final Prover prover;
     private final TransactionModel model;
-    private final Map<Member, Optional<Map<Argument, Tracked>>> passed = new HashMap<>();
+    private final Map<Member, Optional<Map<Argument, TrackedValue>>> passed = new HashMap<>();
 
     EarlierValues(Prover prover) {
         this.prover = prover;
@@ -38,43 +38,43 @@ final class EarlierValues {
     }
 
     /** Returns the value of a parameter whose type holds no claim. */
-    Tracked of(Member method, int position) {
+    TrackedValue of(Member method, int position) {
         if (!model.claimMethods().areReachedFrom(method)
                 && !(model.has(method, Effect.READS_CONTEXT)
                         && !model.claimMethods().isGivenClaim(method))) {
-            return Tracked.INPUT;
+            return TrackedValue.INPUT;
         }
         return model.links().to(method).stream()
                 .filter(link -> !link.caller().isCompiled())
                 .map(link -> passedBy(link.caller())
-                        .map(all -> all.getOrDefault(new Argument(link.call().span(), position), Tracked.INPUT))
-                        .orElseGet(Tracked.INPUT::ofEarlierJob))
-                .reduce(Tracked.INPUT, Tracked::join);
+                        .map(all -> all.getOrDefault(new Argument(link.call().span(), position), TrackedValue.INPUT))
+                        .orElseGet(TrackedValue.INPUT::ofEarlierJob))
+                .reduce(TrackedValue.INPUT, TrackedValue::join);
     }
 
     /** Returns nothing past the budget. */
-    private Optional<Map<Argument, Tracked>> passedBy(Member caller) {
-        Map<Argument, Tracked> all = new HashMap<>();
+    private Optional<Map<Argument, TrackedValue>> passedBy(Member caller) {
+        Map<Argument, TrackedValue> all = new HashMap<>();
         if (passed.putIfAbsent(caller, Optional.of(all)) == null
                 && caller.hasBody()
-                && !prover.run(new Arguments(all), caller, Passage.NEVER)) {
+                && !prover.run(new Arguments(all), caller, ProxyPassage.NEVER)) {
             passed.put(caller, Optional.empty());
         }
         return passed.getOrDefault(caller, Optional.empty());
     }
 
-    private record Arguments(Map<Argument, Tracked> all) implements OperandGoal {
+    private record Arguments(Map<Argument, TrackedValue> all) implements OperandGoal {
 
         /** The key or the worker's name with which an earlier claim was made is no result of it. */
         @Override
         public void called(Invocation call, ClaimKeys keys) {
             for (int i = 0; i < call.arguments().size(); i++) {
-                Tracked value = call.arguments().get(i);
-                Tracked input = Tracked.INPUT.asCandidate(value.has(Tracked.Taint.CANDIDATE));
+                TrackedValue value = call.arguments().get(i);
+                TrackedValue input = TrackedValue.INPUT.asCandidate(value.has(TrackedValue.Taint.CANDIDATE));
                 all.merge(
                         new Argument(call.span(), i),
                         value.claims().isEmpty() || keys.isOnlyArgument(value) ? input : input.ofEarlierJob(),
-                        Tracked::join);
+                        TrackedValue::join);
             }
         }
     }

@@ -1,31 +1,31 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.KnownValues;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.BodyTypes;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Exits;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.KnownValues;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedClosure;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ record ExpressionInterpreter(Interpreter run) {
         Budget.spend(100);
         Optional<RowValue.AllOf> listed =
                 run.followsRows ? KnownValues.listed(run.model.graph(), frame.body(), code) : Optional.empty();
-        List<State.Result> results = listed.map(each -> List.of(state.giving(Tracked.INPUT.holding(each))))
+        List<State.Result> results = listed.map(each -> List.of(state.giving(TrackedValue.INPUT.holding(each))))
                 .orElseGet(() -> run.failures.withHints(frame, code, value(frame, code, state)));
         // A closure is followed only into a call or a variable. From anywhere else, any code may run it.
         return State.Result.merge(results.stream()
@@ -101,19 +101,19 @@ record ExpressionInterpreter(Interpreter run) {
         return states;
     }
 
-    static List<Tracked> valuesOf(Frame frame, List<Expression> operands, State state) {
+    static List<TrackedValue> valuesOf(Frame frame, List<Expression> operands, State state) {
         return operands.stream().map(each -> state.get(frame.slot(each.span()))).toList();
     }
 
     private List<State.Result> value(Frame frame, Expression code, State state) {
         if (code instanceof Expression.Value literal) {
-            return List.of(state.giving(Tracked.of(KnownValues.of(frame.body(), literal))
+            return List.of(state.giving(TrackedValue.of(KnownValues.of(frame.body(), literal))
                     .named(Optional.of(Identity.fixed(literal.asWritten())))));
         } else if (code instanceof Expression.Text || code instanceof Expression.ClassLiteral) {
-            return List.of(state.giving(Tracked.of(
+            return List.of(state.giving(TrackedValue.of(
                             code instanceof Expression.Text text
-                                    ? Constant.ofText(text.text().text())
-                                    : Constant.UNKNOWN)
+                                    ? TrackedConstant.ofText(text.text().text())
+                                    : TrackedConstant.UNKNOWN)
                     .named(Optional.of(Identity.fixed(frame.member().in().file().written(code.span()))))));
         } else if (code instanceof Expression.Name || code instanceof Expression.Select) {
             return name(frame, code, state).stream()
@@ -149,7 +149,7 @@ record ExpressionInterpreter(Interpreter run) {
             return shortCircuit(frame, test, state);
         } else if (code instanceof Expression.TooDeep) {
             run.hooks.sites.giveUp(frame.root(code), Gap.TOO_NESTED);
-            return List.of(run.ends.mayCommit(state, Gap.TOO_NESTED).giving(Tracked.UNKNOWN));
+            return List.of(run.ends.mayCommit(state, Gap.TOO_NESTED).giving(TrackedValue.UNKNOWN));
         }
         List<Expression> parts = Trees.children(code).stream()
                 .filter(Expression.class::isInstance)
@@ -160,20 +160,20 @@ record ExpressionInterpreter(Interpreter run) {
                 .toList();
     }
 
-    private List<State.Result> applied(Frame frame, Expression code, List<Tracked> parts, State state) {
+    private List<State.Result> applied(Frame frame, Expression code, List<TrackedValue> parts, State state) {
         String operator = code instanceof Expression.Assignment assignment
                 ? assignment.operator()
                 : code instanceof Expression.Operation operation ? operation.operator() : "";
         if (Trees.changedBy(code).isPresent()) {
-            Tracked old = parts.get(0);
-            Tracked value = operator.equals("=")
+            TrackedValue old = parts.get(0);
+            TrackedValue value = operator.equals("=")
                     ? parts.get(1)
                     : operator.equals("+=")
-                            ? RowCalls.plus(old, parts.get(1))
+                            ? RowLibraryCalls.plus(old, parts.get(1))
                             : operator.contains("++")
-                                    ? RowCalls.plus(old, Tracked.of(Constant.of(1)))
-                                    : Tracked.from(parts);
-            Tracked result = operator.equals("x++") ? value.holding(old.object()) : value;
+                                    ? RowLibraryCalls.plus(old, TrackedValue.of(TrackedConstant.of(1)))
+                                    : TrackedValue.from(parts);
+            TrackedValue result = operator.equals("x++") ? value.holding(old.object()) : value;
             return assign(frame, code, old, state.giving(value)).stream()
                     .map(each -> each.giving(result))
                     .toList();
@@ -182,7 +182,7 @@ record ExpressionInterpreter(Interpreter run) {
                     .tests
                     .operation(frame, operation, parts, state)
                     .or(() ->
-                            operator.matches("[=!]=") && parts.get(1).constant().equals(Constant.NULL)
+                            operator.matches("[=!]=") && parts.get(1).constant().equals(TrackedConstant.NULL)
                                     ? KnownValues.testsAbsence(parts.get(0), operator.equals("=="), state)
                                     : Optional.empty())
                     .orElseGet(
@@ -191,10 +191,10 @@ record ExpressionInterpreter(Interpreter run) {
         return List.of(computed(frame, code, parts, state));
     }
 
-    private State.Result computed(Frame frame, Expression code, List<Tracked> parts, State state) {
-        Tracked value = code instanceof Expression.Concatenation && parts.size() == 2
-                ? RowCalls.plus(parts.get(0), parts.get(1))
-                : Tracked.from(parts);
+    private State.Result computed(Frame frame, Expression code, List<TrackedValue> parts, State state) {
+        TrackedValue value = code instanceof Expression.Concatenation && parts.size() == 2
+                ? RowLibraryCalls.plus(parts.get(0), parts.get(1))
+                : TrackedValue.from(parts);
         if (code instanceof Expression.Operation operation) {
             State bound = operation.operator().equals("instanceof")
                     ? bind(frame, operation.operands().get(1), state.giving(parts.get(0)))
@@ -212,9 +212,9 @@ record ExpressionInterpreter(Interpreter run) {
         return run.typed(frame, code.span(), frame.body().type(code), result);
     }
 
-    private List<State> assign(Frame frame, Expression change, Tracked old, State.Result result) {
+    private List<State> assign(Frame frame, Expression change, TrackedValue old, State.Result result) {
         Expression target = Trees.changedBy(change).orElseThrow();
-        Tracked value = result.value();
+        TrackedValue value = result.value();
         Optional<LocalVariable> local =
                 frame.syntax().variable(target).filter(each -> !(each.declaration() instanceof Field));
         if (local.isPresent()) {
@@ -239,10 +239,10 @@ record ExpressionInterpreter(Interpreter run) {
     }
 
     /** Notes that some values may have been stored in the object of a variable. */
-    State absorb(Frame frame, Expression variable, List<Tracked> stored, State state) {
+    State absorb(Frame frame, Expression variable, List<TrackedValue> stored, State state) {
         return frame.variable(variable)
                 .map(slot -> {
-                    Tracked old = state.values().getOrDefault(slot, Tracked.INPUT);
+                    TrackedValue old = state.values().getOrDefault(slot, TrackedValue.INPUT);
                     boolean exact = old.exact()
                             && stored.stream()
                                     .allMatch(each ->
@@ -250,10 +250,11 @@ record ExpressionInterpreter(Interpreter run) {
                     return state.with(
                             slot,
                             old.with(ClaimId.union(
-                                            old.claims(), Tracked.from(stored).claims()))
-                                    .tainted(Tracked.from(stored).taints())
+                                            old.claims(),
+                                            TrackedValue.from(stored).claims()))
+                                    .tainted(TrackedValue.from(stored).taints())
                                     .asExact(exact)
-                                    .is(Constant.UNKNOWN)
+                                    .is(TrackedConstant.UNKNOWN)
                                     .holding(old.object() instanceof RowValue.AllOf ? null : old.object()));
                 })
                 .orElse(state);
@@ -270,7 +271,7 @@ record ExpressionInterpreter(Interpreter run) {
                     each.span(),
                     frame.body().types().type(variable),
                     state.giving(matched.value()
-                            .is(Constant.UNKNOWN)
+                            .is(TrackedConstant.UNKNOWN)
                             .named(matched.value()
                                     .identity()
                                     .map(whole ->
@@ -302,10 +303,10 @@ record ExpressionInterpreter(Interpreter run) {
             return List.of(state.giving(frame.call().self()));
         }
         Optional<KnownField> field = types.field(name);
-        Constant constant = KnownValues.of(frame.body(), name);
+        TrackedConstant constant = KnownValues.of(frame.body(), name);
         if (constant.isKnown() || types.named(name).isPresent()) {
-            return List.of(
-                    state.giving(Tracked.of(constant).named(field.map(each -> Identity.fixed(each.qualifiedName())))));
+            return List.of(state.giving(
+                    TrackedValue.of(constant).named(field.map(each -> Identity.fixed(each.qualifiedName())))));
         } else if (name instanceof Expression.Select select && !Trees.isThis(select.target())) {
             return evaluate(frame, select.target(), state).stream()
                     .map(owner -> part(
@@ -313,17 +314,17 @@ record ExpressionInterpreter(Interpreter run) {
                             name,
                             types.named(select.target()).isPresent()
                                             && !run.model.types().holdsClaims(types.type(name))
-                                    ? owner.with(Tracked.INPUT.named(Optional.of(Identity.SETTINGS)))
+                                    ? owner.with(TrackedValue.INPUT.named(Optional.of(Identity.SETTINGS)))
                                     : owner))
                     .toList();
         }
         StaticType type = types.type(name);
         boolean holdsClaim = run.model.types().holdsClaims(type);
-        Tracked self = frame.call().self();
+        TrackedValue self = frame.call().self();
         if (field.isPresent() && StatementApis.keepsConnection(type.name())) {
             // Other threads may commit on it, which only the proof of a lock has always ruled out.
             return List.of(state.giving(
-                    Tracked.on(run.trustsWiring ? ConnectionId.inField(field.get()) : ConnectionId.UNKNOWN)));
+                    TrackedValue.on(run.trustsWiring ? ConnectionId.inField(field.get()) : ConnectionId.UNKNOWN)));
         }
         // A field that can be replaced may hold another claim each time that it is read.
         boolean isOfSelf = holdsClaim
@@ -335,25 +336,26 @@ record ExpressionInterpreter(Interpreter run) {
         if (field.filter(each -> !each.isStatic()).isPresent() && self.object() instanceof RowValue) {
             return List.of(part(frame, name, state.giving(self)));
         }
-        Tracked owner = isOfSelf ? self : Tracked.INPUT.holding(self.thrown().orElse(null));
+        TrackedValue owner =
+                isOfSelf ? self : TrackedValue.INPUT.holding(self.thrown().orElse(null));
         boolean isSetting = !holdsClaim && owner.claims().isEmpty();
         State.Result result =
                 part(frame, name, state.giving(isSetting ? owner.named(Optional.of(Identity.SETTINGS)) : owner));
         Set<ClaimId> stored = holdsClaim
                 ? Set.of()
-                : frame.variable(name).map(state::get).map(Tracked::claims).orElse(Set.of());
+                : frame.variable(name).map(state::get).map(TrackedValue::claims).orElse(Set.of());
         return List.of(result.with(result.value()
                 .with(ClaimId.union(result.value().claims(), stored))
                 .tainted(frame.variable(name)
                         .map(state::get)
-                        .orElse(Tracked.UNKNOWN)
+                        .orElse(TrackedValue.UNKNOWN)
                         .taints())));
     }
 
     /** Returns a field of an object, or the result of its getter. */
     State.Result part(Frame frame, Expression access, State.Result owner) {
-        Tracked whole = owner.value();
-        Tracked value = Tracked.from(List.of(whole))
+        TrackedValue whole = owner.value();
+        TrackedValue value = TrackedValue.from(List.of(whole))
                 .asExact(whole.exact())
                 .named(run.identities.part(frame, access, whole))
                 .asEpoch(whole.exact() && run.model.types().readsEpoch(frame.body(), access))
@@ -378,8 +380,8 @@ record ExpressionInterpreter(Interpreter run) {
             String name = run.qualified(frame, created.type());
             return run.calls.call(frame, frame.syntax().asCall(created), state).stream()
                     .map(each -> each.with(each.value()
-                            .is(Constant.NOT_NULL)
-                            .holding(new Thrown(name, true, Thrown.Source.ANY, false))))
+                            .is(TrackedConstant.NOT_NULL)
+                            .holding(new ThrownType(name, true, ThrownType.Source.ANY, false))))
                     .toList();
         }
         boolean isFunction = type.get().methods().size() == 1
@@ -401,13 +403,14 @@ record ExpressionInterpreter(Interpreter run) {
     }
 
     /** A closure depends on the claims of the variables that it captures. */
-    private static State.Result closure(Frame frame, Expression code, Optional<Tracked> receiver, State state) {
-        List<Tracked> captured = Trees.find(code, Expression.Name.class)
+    private static State.Result closure(Frame frame, Expression code, Optional<TrackedValue> receiver, State state) {
+        List<TrackedValue> captured = Trees.find(code, Expression.Name.class)
                 .flatMap(name -> frame.variable(name).stream())
                 .filter(slot -> slot.call() == State.Slot.SHARED || !code.span().contains(slot.at()))
                 .map(state::get)
                 .toList();
-        return state.giving(Tracked.from(captured).asExact(true).holding(new Closure(code, frame, receiver)));
+        return state.giving(
+                TrackedValue.from(captured).asExact(true).holding(new TrackedClosure(code, frame, receiver)));
     }
 
     private List<State.Result> shortCircuit(Frame frame, Expression.Operation test, State entry) {
@@ -421,10 +424,10 @@ record ExpressionInterpreter(Interpreter run) {
             values.stream()
                     .filter(each -> each.value().mayBe(decisive))
                     .forEach(each -> results.add(
-                            each.with(Tracked.from(List.of(each.value())).is(Constant.of(decisive)))));
+                            each.with(TrackedValue.from(List.of(each.value())).is(TrackedConstant.of(decisive)))));
             states = State.merge(State.where(values, !decisive));
         }
-        states.forEach(each -> results.add(each.giving(Tracked.UNKNOWN.is(Constant.of(!decisive)))));
+        states.forEach(each -> results.add(each.giving(TrackedValue.UNKNOWN.is(TrackedConstant.of(!decisive)))));
         return results;
     }
 
@@ -432,10 +435,10 @@ record ExpressionInterpreter(Interpreter run) {
      * Throws a value. If the method neither declares nor catches a checked exception, the compiler has ruled one out.
      */
     void raise(Frame frame, State.Result exception, Optional<String> declared) {
-        Optional<Thrown> known = exception.value().thrown().or(() -> declared.map(Thrown::anyOf));
+        Optional<ThrownType> known = exception.value().thrown().or(() -> declared.map(ThrownType::anyOf));
         if (known.isPresent()) {
-            Thrown thrown = known.get();
-            Thrown raised = new Thrown(
+            ThrownType thrown = known.get();
+            ThrownType raised = new ThrownType(
                     thrown.type(),
                     thrown.exact(),
                     thrown.source(),
@@ -444,7 +447,7 @@ record ExpressionInterpreter(Interpreter run) {
                     .add(new Exits.Exit(
                             Exits.Kind.THROW,
                             "",
-                            exception.with(Tracked.UNKNOWN
+                            exception.with(TrackedValue.UNKNOWN
                                     .tainted(exception.value().taints())
                                     .holding(raised))));
         } else {

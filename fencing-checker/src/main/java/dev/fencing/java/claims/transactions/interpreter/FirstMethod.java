@@ -1,21 +1,21 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Exits;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,23 +36,23 @@ import java.util.stream.Stream;
  */
 record FirstMethod(Interpreter run, Member first) {
 
-    void interpret(Passage proxied) {
+    void interpret(ProxyPassage proxied) {
         TypedBody body = run.model.graph().body(first);
         Frame frame = new Frame(
-                new Frame.Call(body, 0, Tracked.INPUT, Optional.empty(), Set.of(), List.of()),
+                new Frame.Call(body, 0, TrackedValue.INPUT, Optional.empty(), Set.of(), List.of()),
                 0,
                 Frame.Scope.START,
                 List.of(),
                 new Exits());
         Span whole = first.method().span();
         boolean isClaim = run.model.types().of(StaticType.of(first.className())) == ClaimTypes.Count.ONE;
-        Tracked self = isClaim
+        TrackedValue self = isClaim
                 ? run.keys.parameter(
                         TypedBody.RECEIVER,
                         run.stack.place(frame, whole),
-                        Tracked.INPUT.with(Set.of(new ClaimId(0, false))))
-                : Tracked.INPUT;
-        List<Tracked> arguments = new ArrayList<>();
+                        TrackedValue.INPUT.with(Set.of(new ClaimId(0, false))))
+                : TrackedValue.INPUT;
+        List<TrackedValue> arguments = new ArrayList<>();
         for (Parameter parameter : first.method().parameters()) {
             arguments.add(run.keys.parameter(
                     arguments.size(),
@@ -81,11 +81,11 @@ record FirstMethod(Interpreter run, Member first) {
                 });
     }
 
-    private Tracked input(Frame frame, Parameter parameter, int position) {
+    private TrackedValue input(Frame frame, Parameter parameter, int position) {
         StaticType type = frame.body().typeOf(parameter);
         int place = run.stack.place(frame, parameter.span());
         if (run.model.callee(first).epochs().contains(position)) {
-            return Tracked.INPUT
+            return TrackedValue.INPUT
                     .with(Set.of(new ClaimId(place, type.isContainer())))
                     .asEpoch(true);
         }
@@ -93,17 +93,18 @@ record FirstMethod(Interpreter run, Member first) {
             return run.prover.earlierValues.of(first, position);
         }
         return StatementApis.keepsConnection(type.name())
-                ? Tracked.on(ConnectionId.ofSession(place))
-                : run.typed(frame, parameter.span(), type, State.START.giving(Tracked.INPUT))
+                ? TrackedValue.on(ConnectionId.ofSession(place))
+                : run.typed(frame, parameter.span(), type, State.START.giving(TrackedValue.INPUT))
                         .value();
     }
 
     /**
-     * A job's row that is passed beside its epoch is one claim with it. {@code CallOperands} finds a caller that passes
-     * two.
+     * A job's row that is passed beside its epoch is one claim with it. {@code MixedOperands} finds a caller that
+     * passes two.
      */
-    private void shareClaim(TypedBody body, List<Tracked> arguments) {
-        List<Tracked> epochs = arguments.stream().filter(Tracked::epoch).toList();
+    private void shareClaim(TypedBody body, List<TrackedValue> arguments) {
+        List<TrackedValue> epochs =
+                arguments.stream().filter(TrackedValue::epoch).toList();
         List<Integer> others = IntStream.range(0, arguments.size())
                 .filter(i ->
                         !arguments.get(i).epoch() && !arguments.get(i).claims().isEmpty())

@@ -1,11 +1,11 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.resolve.Member;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.resolve.Member;
 import java.util.Optional;
 import java.util.Set;
 
@@ -62,7 +62,7 @@ public interface Goal {
      * Sees each statement after the database has answered it, and returns its result. {@code checked} holds the claims
      * whose check has just succeeded.
      */
-    default State.Result answered(Sent statement, Set<ClaimId> checked, State.Result result) {
+    default State.Result answered(StatementInRun statement, Set<ClaimId> checked, State.Result result) {
         return result;
     }
 }

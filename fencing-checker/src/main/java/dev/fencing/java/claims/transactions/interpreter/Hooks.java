@@ -1,20 +1,20 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.claimcheck.FlawListener;
-import dev.fencing.code.commit.claimcheck.GapListener;
-import dev.fencing.code.commit.claimcheck.MissListener;
-import dev.fencing.code.commit.claimcheck.PairingListener;
-import dev.fencing.code.commit.rows.ComparisonJudge;
-import dev.fencing.code.commit.rows.ComparisonListener;
-import dev.fencing.code.commit.rows.EntityListener;
-import dev.fencing.code.commit.rows.RowHooks;
-import dev.fencing.code.commit.rows.RowListener;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.claimcheck.FlawListener;
+import dev.fencing.java.claims.transactions.claimcheck.GapListener;
+import dev.fencing.java.claims.transactions.claimcheck.MissListener;
+import dev.fencing.java.claims.transactions.claimcheck.PairingListener;
+import dev.fencing.java.claims.transactions.rows.ComparisonJudge;
+import dev.fencing.java.claims.transactions.rows.ComparisonListener;
+import dev.fencing.java.claims.transactions.rows.EntityListener;
+import dev.fencing.java.claims.transactions.rows.RowHooks;
+import dev.fencing.java.claims.transactions.rows.RowListener;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
 import java.util.Set;
 

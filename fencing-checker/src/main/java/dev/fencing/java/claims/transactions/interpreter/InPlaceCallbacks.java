@@ -1,25 +1,25 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.library.CallbackUse;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedClosure;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.libraries.CallbackUse;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.EmptyRows;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 record InPlaceCallbacks(Interpreter run) {
 
     Optional<List<State.Result>> call(Invocation call, State state) {
-        List<Closure> closures = call.closures().toList();
+        List<TrackedClosure> closures = call.closures().toList();
         if (closures.isEmpty() || !runsInPlace(call)) {
             return Optional.empty();
         }
@@ -53,23 +53,23 @@ record InPlaceCallbacks(Interpreter run) {
             return Optional.of(forElements(call, closures, state));
         }
         // The library's own handlers run before and after the callback.
-        call.frame().exits().raise(state, Thrown.ANY_UNCHECKED);
+        call.frame().exits().raise(state, ThrownType.ANY_UNCHECKED);
         List<State.Result> results = run.closure(call.frame(), closures.get(0), List.of(), state);
-        results.forEach(each -> call.frame().exits().raise(each.state(), Thrown.ANY_UNCHECKED));
+        results.forEach(each -> call.frame().exits().raise(each.state(), ThrownType.ANY_UNCHECKED));
         return Optional.of(results);
     }
 
     /** Runs the callbacks of an optional, a collection, or a sequential stream that is used up where it is built. */
-    private List<State.Result> forElements(Invocation call, List<Closure> closures, State entry) {
+    private List<State.Result> forElements(Invocation call, List<TrackedClosure> closures, State entry) {
         Frame frame = call.frame();
-        Tracked rows = call.receiver();
-        boolean isEmpty = rows.constant().equals(Constant.NO_ROWS);
+        TrackedValue rows = call.receiver();
+        boolean isEmpty = rows.constant().equals(TrackedConstant.NO_ROWS);
         List<State.Result> results = new ArrayList<>();
-        List<Closure> ofElements = new ArrayList<>(closures);
+        List<TrackedClosure> ofElements = new ArrayList<>(closures);
         if (PlainCalls.takesFallback(call.name())
                 && call.arguments().get(call.arguments().size() - 1).closure().isPresent()) {
-            Closure fallback = ofElements.remove(ofElements.size() - 1);
-            for (State.Result each : rows.constant().equals(Constant.ROWS)
+            TrackedClosure fallback = ofElements.remove(ofElements.size() - 1);
+            for (State.Result each : rows.constant().equals(TrackedConstant.ROWS)
                     ? List.<State.Result>of()
                     : run.closure(frame, fallback, List.of(), entry)) {
                 if (call.name().equals("orElseThrow")) {
@@ -85,11 +85,11 @@ record InPlaceCallbacks(Interpreter run) {
                 return results;
             }
         } else if (isEmpty && PlainCalls.visitsRows(call.name())) {
-            return List.of(
-                    entry.giving(EmptyRows.answer(call.name()) == EmptyRows.Answer.EMPTY ? rows : Tracked.UNKNOWN));
+            return List.of(entry.giving(
+                    EmptyRows.answer(call.name()) == EmptyRows.Answer.EMPTY ? rows : TrackedValue.UNKNOWN));
         }
-        List<Tracked> returned = new ArrayList<>(List.of(rows));
-        List<Tracked> given = Stream.concat(
+        List<TrackedValue> returned = new ArrayList<>(List.of(rows));
+        List<TrackedValue> given = Stream.concat(
                         Stream.of(rows),
                         call.arguments().stream().filter(each -> each.closure().isEmpty()))
                 .toList();
@@ -98,7 +98,7 @@ record InPlaceCallbacks(Interpreter run) {
         UnaryOperator<List<State>> round = head -> {
             List<State> next = new ArrayList<>();
             for (State state : head) {
-                Tracked any = Tracked.from(given)
+                TrackedValue any = TrackedValue.from(given)
                         .asExact(rows.exact())
                         .with(rows.handle().onlyContext());
                 Span at = ofElements.isEmpty()
@@ -108,9 +108,9 @@ record InPlaceCallbacks(Interpreter run) {
                         frame, at, element, run.identities.element(frame, at, call.owner(), rows, state.giving(any)));
                 Frame inner = frame.with(frame.scope()
                         .at(one.value().claim().filter(claim -> !any.claims().contains(claim))));
-                for (Closure closure : ofElements) {
+                for (TrackedClosure closure : ofElements) {
                     // A second parameter, such as the key of a map, belongs to no one claim.
-                    List<Tracked> arguments = closure.parameters() > 1
+                    List<TrackedValue> arguments = closure.parameters() > 1
                             ? Collections.nCopies(closure.parameters(), any)
                             : List.of(one.value());
                     for (State.Result each : run.closure(inner, closure, arguments, one.state())) {
@@ -132,8 +132,8 @@ record InPlaceCallbacks(Interpreter run) {
                         .toList())
                 : run.repeat(List.of(entry), state -> withoutLocals(ofElements, state), round);
         boolean maps = Callbacks.flow(call.name()) == Callbacks.Flow.MAP;
-        Tracked value = Tracked.from(maps || call.name().startsWith("compute") ? returned : given)
-                .asExact(maps ? returned.stream().allMatch(Tracked::exact) : rows.exact())
+        TrackedValue value = TrackedValue.from(maps || call.name().startsWith("compute") ? returned : given)
+                .asExact(maps ? returned.stream().allMatch(TrackedValue::exact) : rows.exact())
                 .asEpoch(!maps && rows.epoch())
                 .named(rows.identity()
                         .filter(any -> ClaimTypes.isOptional(call.owner())
@@ -142,7 +142,11 @@ record InPlaceCallbacks(Interpreter run) {
                 .with((maps ? returned.get(returned.size() - 1) : rows).handle().onlyContext());
         for (State state : ends) {
             frame.exits()
-                    .raise(state, PlainCalls.throwsOnlyItsOwn(call.owner()) ? Thrown.OF_LIBRARY : Thrown.ANY_UNCHECKED);
+                    .raise(
+                            state,
+                            PlainCalls.throwsOnlyItsOwn(call.owner())
+                                    ? ThrownType.OF_LIBRARY
+                                    : ThrownType.ANY_UNCHECKED);
             results.add(run.typed(frame, call.span(), call.type(), state.giving(value)));
         }
         return results;
@@ -153,7 +157,7 @@ record InPlaceCallbacks(Interpreter run) {
         return call.owner().equals("java.util.Optional") && call.name().startsWith("ifPresent");
     }
 
-    private State withoutLocals(List<Closure> closures, State state) {
+    private State withoutLocals(List<TrackedClosure> closures, State state) {
         return closures.size() == 1 && closures.get(0).code() instanceof Expression.Lambda lambda
                 ? run.withoutLocals(closures.get(0).definedIn(), lambda.span(), lambda.parameters(), state)
                 : state;

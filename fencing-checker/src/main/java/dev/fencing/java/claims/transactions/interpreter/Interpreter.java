@@ -1,30 +1,30 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.claimcheck.BuiltObjects;
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.claimcheck.CheckedClaims;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.claimcheck.Identities;
-import dev.fencing.code.commit.claimcheck.OwnClaims;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.rows.RowListener;
-import dev.fencing.code.commit.rows.RowTracker;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.java.claims.transactions.claimcheck.BuiltObjects;
+import dev.fencing.java.claims.transactions.claimcheck.CallStack;
+import dev.fencing.java.claims.transactions.claimcheck.CheckedClaims;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.claimcheck.OwnClaims;
+import dev.fencing.java.claims.transactions.claimcheck.ValueNumbering;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.rows.RowListener;
+import dev.fencing.java.claims.transactions.rows.RowTracker;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Exits;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedClosure;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +61,7 @@ final class Interpreter {
     final CalleeSelection callees = new CalleeSelection(this);
     final LibraryCalls libraries = new LibraryCalls(this);
     final DatabaseCalls database = new DatabaseCalls(this);
-    final Handles handles = new Handles(this);
+    final ConnectionHandles handles = new ConnectionHandles(this);
     final ConnectionCalls connections = new ConnectionCalls(this);
     final PossibleExceptions failures = new PossibleExceptions(this);
     final Boundaries boundaries = new Boundaries(this);
@@ -72,7 +72,7 @@ final class Interpreter {
     final CallStack stack;
     final BuiltObjects built = new BuiltObjects();
     final ClaimKeys keys;
-    final Identities identities;
+    final ValueNumbering identities;
     final CheckedClaims checks;
     final OwnClaims ownClaims;
     final RowTracker tracker;
@@ -97,14 +97,14 @@ final class Interpreter {
         this.trustsWiring = hooks.sites.trustsWiring();
         this.stack = new CallStack(model, first);
         this.keys = new ClaimKeys(model, built, hooks.pairings);
-        this.identities = new Identities(model, stack, built, keys);
+        this.identities = new ValueNumbering(model, stack, built, keys);
         this.checks = new CheckedClaims(model, built, keys, hooks.flaws, hooks.sites.countsClaims());
         this.ownClaims = new OwnClaims(model, stack, hooks.sites.countsClaims());
         this.tracker = new RowTracker(model, stack, keys, checks, hooks.rows, followsRows);
     }
 
     /** Runs the first method, and runs it again for as long as it learns something that its earlier code needed. */
-    void run(Passage proxied) {
+    void run(ProxyPassage proxied) {
         int known;
         do {
             known = learnt();
@@ -121,14 +121,15 @@ final class Interpreter {
         return model.module().qualified(type, frame.member().in());
     }
 
-    List<State.Result> method(Frame caller, Frame.Call call, List<Tracked> arguments, State state) {
+    List<State.Result> method(Frame caller, Frame.Call call, List<TrackedValue> arguments, State state) {
         RepeatedCalls.Outcome outcome = repeated.of(
                 call, caller.scope(), arguments, state, entry -> outcome(call, caller.scope(), arguments, entry));
         outcome.exits().forEach(caller.exits()::add);
         return outcome.results();
     }
 
-    private RepeatedCalls.Outcome outcome(Frame.Call call, Frame.Scope scope, List<Tracked> arguments, State state) {
+    private RepeatedCalls.Outcome outcome(
+            Frame.Call call, Frame.Scope scope, List<TrackedValue> arguments, State state) {
         Member member = call.body().member();
         Frame frame = new Frame(call, call.id(), scope, model.checkedIn(member), new Exits());
         stack.enter(member);
@@ -154,7 +155,7 @@ final class Interpreter {
     }
 
     /** Runs a closure on the thread and in the transaction of the code that calls it. */
-    List<State.Result> closure(Frame caller, Closure closure, List<Tracked> arguments, State state) {
+    List<State.Result> closure(Frame caller, TrackedClosure closure, List<TrackedValue> arguments, State state) {
         Frame home = closure.definedIn();
         Frame frame = new Frame(
                         home.call(),
@@ -179,13 +180,13 @@ final class Interpreter {
     }
 
     private List<State.Result> body(
-            Frame frame, List<Parameter> parameters, Statement code, List<Tracked> arguments, State entry) {
+            Frame frame, List<Parameter> parameters, Statement code, List<TrackedValue> arguments, State entry) {
         State state = entry;
         for (int i = 0; i < parameters.size(); i++) {
             Parameter parameter = parameters.get(i);
-            List<Tracked> rest = arguments.subList(Math.min(i, arguments.size()), arguments.size());
-            Tracked value = parameter.many() || rest.isEmpty()
-                    ? Tracked.from(parameter.many() ? rest : arguments)
+            List<TrackedValue> rest = arguments.subList(Math.min(i, arguments.size()), arguments.size());
+            TrackedValue value = parameter.many() || rest.isEmpty()
+                    ? TrackedValue.from(parameter.many() ? rest : arguments)
                     : rest.get(0);
             if (parameter.many() || frame.syntax().isReassigned(parameter)) {
                 state = detached.escape(frame, parameter.many() ? rest : List.of(value), state);
@@ -197,7 +198,7 @@ final class Interpreter {
         Span end = new Span(code.span().end() - 1, code.span().end());
         statements
                 .run(frame, code, List.of(state))
-                .forEach(each -> results.add(each.at(frame, end).giving(Tracked.UNKNOWN)));
+                .forEach(each -> results.add(each.at(frame, end).giving(TrackedValue.UNKNOWN)));
         results.addAll(frame.exits().take(Exits.Kind.RETURN, List.of("")));
         return State.Result.merge(results);
     }
@@ -210,7 +211,7 @@ final class Interpreter {
     /** Gives a value a claim of its own if its type holds one, and it is not that of the values that it comes from. */
     State.Result typed(Frame frame, Span at, StaticType type, State.Result result) {
         ClaimTypes.Count count = model.types().of(type);
-        Tracked value = result.value();
+        TrackedValue value = result.value();
         boolean isNew = switch (count) {
             case NONE -> false;
             case ONE ->

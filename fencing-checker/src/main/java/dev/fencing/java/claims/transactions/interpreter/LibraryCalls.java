@@ -1,19 +1,19 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.KnownValues;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.KnownValues;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.EmptyRows;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.scope.BodySyntax;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,7 +38,7 @@ record LibraryCalls(Interpreter run) {
                         ? Optional.of(run.database.direct(call, state))
                         : Optional.empty())
                 .or(() -> assertion(call, state))
-                .or(() -> new RowCalls(run).call(call, state))
+                .or(() -> new RowLibraryCalls(run).call(call, state))
                 .or(() -> new InPlaceCallbacks(run).call(call, state))
                 .or(() -> known(call, state))
                 .or(() -> call.name().equals("isEmpty") || call.name().equals("isPresent")
@@ -64,7 +64,7 @@ record LibraryCalls(Interpreter run) {
         state = run.database.changeEntity(frame, call.call(), call.receiver(), call.operands(), state);
         state = run.tracker.loaded.flushedOrCleared(call, state);
         if (run.followsRows && run.model.jobLoads().mayLoad(frame.body(), call.call())) {
-            state = run.tracker.loaded.add(frame, call.span(), Mark.Loaded.How.POSSIBLY, state);
+            state = run.tracker.loaded.add(frame, call.span(), PathMark.Loaded.How.POSSIBLY, state);
         }
         if (!frame.body().types().callees().logs(call.call())
                 && frame.body().field(call.call()).isEmpty()) {
@@ -93,28 +93,28 @@ record LibraryCalls(Interpreter run) {
 
     private State.Result derived(Invocation call, StaticType type, boolean isStatic, State state) {
         Frame frame = call.frame();
-        Tracked receiver = call.receiver();
+        TrackedValue receiver = call.receiver();
         boolean creates = call.name().equals(BodySyntax.CONSTRUCTOR);
-        Tracked.Handle handle = run.handles.ofResult(call, type);
+        TrackedValue.Handle handle = run.handles.ofResult(call, type);
         if (call.arguments().isEmpty() && !isStatic) {
             // The application's own size() or count() may return any part of its object, even the epoch.
             boolean measures = Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE
                     && !frame.body().types().callees().hasSource(call.call())
                     && frame.body().field(call.call()).isEmpty();
             State.Result part =
-                    run.expressions.part(frame, call.call(), state.giving(measures ? Tracked.UNKNOWN : receiver));
+                    run.expressions.part(frame, call.call(), state.giving(measures ? TrackedValue.UNKNOWN : receiver));
             boolean unwraps = receiver.epoch() && Containers.isContainer(call.owner());
             return part.with(part.value().with(handle).asEpoch(part.value().epoch() || unwraps));
         }
         ClaimTypes.Count count = run.model.types().of(type);
-        List<Tracked> given = call.arguments().stream()
+        List<TrackedValue> given = call.arguments().stream()
                 .filter(each -> each.closure().isEmpty())
                 .toList();
         boolean exact = count == ClaimTypes.Count.NONE
                 ? isStatic && onlyConverts(call, given)
                 : keepsClaim(call, given, isStatic);
         State.Result result =
-                state.giving(Tracked.from(call.operands()).asExact(exact).with(handle));
+                state.giving(TrackedValue.from(call.operands()).asExact(exact).with(handle));
         // What is looked up by one claim, as in a map, may be another one.
         boolean mayBeOther =
                 count == ClaimTypes.Count.ONE && !creates && receiver.claim().isEmpty() && exact;
@@ -126,17 +126,17 @@ record LibraryCalls(Interpreter run) {
     }
 
     /** Whether a static method returns its argument in another form, as {@code Long.valueOf(id)} does. */
-    private static boolean onlyConverts(Invocation call, List<Tracked> given) {
+    private static boolean onlyConverts(Invocation call, List<TrackedValue> given) {
         return given.size() == 1 && given.get(0).exact() && !PlainCalls.computes(call.owner());
     }
 
     /** Whether a call that returns a claim's object has only selected or wrapped what it was given. */
-    private static boolean keepsClaim(Invocation call, List<Tracked> given, boolean isStatic) {
+    private static boolean keepsClaim(Invocation call, List<TrackedValue> given, boolean isStatic) {
         if (!call.receiver().exact()) {
             return false;
         }
         boolean wrapsEpoch =
-                call.name().equals(BodySyntax.CONSTRUCTOR) && given.stream().anyMatch(Tracked::epoch);
+                call.name().equals(BodySyntax.CONSTRUCTOR) && given.stream().anyMatch(TrackedValue::epoch);
         // The index in "batch.get(i)" may be computed.
         return wrapsEpoch
                 || given.stream()
@@ -146,11 +146,11 @@ record LibraryCalls(Interpreter run) {
 
     /** Ends the path if a method throws for the value that it is given. */
     private Optional<List<State.Result>> assertion(Invocation call, State state) {
-        Optional<Constant> refused = PlainCalls.refusedBy(call.owner(), call.name())
+        Optional<TrackedConstant> refused = PlainCalls.refusedBy(call.owner(), call.name())
                 .map(each -> switch (each) {
-                    case FALSE -> Constant.FALSE;
-                    case NULL -> Constant.NULL;
-                    case EMPTY -> Constant.NO_ROWS;
+                    case FALSE -> TrackedConstant.FALSE;
+                    case NULL -> TrackedConstant.NULL;
+                    case EMPTY -> TrackedConstant.NO_ROWS;
                 });
         boolean fails = refused.isPresent()
                 ? !call.arguments().isEmpty()
@@ -166,7 +166,7 @@ record LibraryCalls(Interpreter run) {
         boolean takesRow = call.name().equals("get")
                 || (EmptyRows.requiresRow(call.name()) && call.arguments().isEmpty());
         return takesRow
-                && call.receiver().constant().equals(Constant.NO_ROWS)
+                && call.receiver().constant().equals(TrackedConstant.NO_ROWS)
                 && call.closures().findAny().isEmpty();
     }
 }

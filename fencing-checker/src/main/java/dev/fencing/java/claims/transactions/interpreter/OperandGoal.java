@@ -1,8 +1,8 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.resolve.Member;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.program.resolve.Member;
 
 /**
  * A question about the values that the first method passes to its callees. The run enters the callees that give claims,

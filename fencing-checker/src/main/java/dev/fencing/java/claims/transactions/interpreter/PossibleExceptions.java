@@ -1,21 +1,21 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.program.LibraryExceptions;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.KotlinHint;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Exceptions;
+import dev.fencing.java.claims.transactions.model.LibraryExceptions;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.KotlinHint;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,18 +43,18 @@ record PossibleExceptions(Interpreter run) {
         boolean isStatement = run.model.sql().isStatement(frame.body(), call.call());
         boolean isKnown = new LibraryExceptions(run.model).isKnown(call.body(), call.call());
         boolean mayRunOwnCode = !isKnown || isGivenObjects(call);
-        frame.exits().raise(state, mayRunOwnCode ? Thrown.ANY_UNCHECKED : Thrown.OF_LIBRARY);
+        frame.exits().raise(state, mayRunOwnCode ? ThrownType.ANY_UNCHECKED : ThrownType.OF_LIBRARY);
         if (isStatement) {
-            frame.exits().raise(failed, Thrown.OF_DATABASE);
+            frame.exits().raise(failed, ThrownType.OF_DATABASE);
         }
         if (PlainCalls.throwsSneakily(call.name())) {
-            frame.exits().raise(state, Thrown.anyOf(Exceptions.EXCEPTION));
+            frame.exits().raise(state, ThrownType.anyOf(Exceptions.EXCEPTION));
         }
         if (frame.member().in().file().isKotlin()) {
             if (run.model.kotlin().onlyComputes(call.body(), call.call())) {
                 return;
             } else if (run.model.kotlin().isGivenCode(call.body(), call.call())) {
-                frame.exits().raise(state, Thrown.anyOf(Exceptions.EXCEPTION));
+                frame.exits().raise(state, ThrownType.anyOf(Exceptions.EXCEPTION));
             }
         }
         checked(frame, owner, call.name(), isKnown, mayRunOwnCode)
@@ -74,15 +74,16 @@ record PossibleExceptions(Interpreter run) {
                 ofUnknownCode(frame, each.state().at(frame, code.span()));
             }
             if (has.test(KotlinHint.CONVERTED)) {
-                remaining.add(each.with(each.value().is(Constant.UNKNOWN)));
+                remaining.add(each.with(each.value().is(TrackedConstant.UNKNOWN)));
                 continue;
             } else if (has.test(KotlinHint.NOT_NULL)) {
                 frame.exits()
                         .raise(
                                 each.state(),
-                                new Thrown("java.lang.NullPointerException", true, Thrown.Source.LIBRARY, true));
+                                new ThrownType(
+                                        "java.lang.NullPointerException", true, ThrownType.Source.LIBRARY, true));
             }
-            if (!has.test(KotlinHint.NOT_NULL) || !each.value().constant().equals(Constant.NULL)) {
+            if (!has.test(KotlinHint.NOT_NULL) || !each.value().constant().equals(TrackedConstant.NULL)) {
                 remaining.add(each);
             }
         }
@@ -92,7 +93,7 @@ record PossibleExceptions(Interpreter run) {
     /** Adds the exceptions of the {@code close()} at the end of a {@code try}. */
     void ofClosing(Frame frame, String type, State state) {
         boolean isKnown = PlainCalls.throwsOnlyItsOwn(type);
-        frame.exits().raise(state, isKnown ? Thrown.OF_LIBRARY : Thrown.ANY_UNCHECKED);
+        frame.exits().raise(state, isKnown ? ThrownType.OF_LIBRARY : ThrownType.ANY_UNCHECKED);
         List<Member> own = run.model.closers(type);
         own.forEach(each -> ofMethod(frame, each, state));
         if (own.stream().noneMatch(each -> each.className().equals(type))) {
@@ -103,13 +104,13 @@ record PossibleExceptions(Interpreter run) {
 
     /** Adds the exceptions of a method of the application. */
     void ofMethod(Frame frame, Member method, State state) {
-        frame.exits().raise(state, Thrown.ANY_UNCHECKED);
-        run.model.thrownBy(method).forEach(type -> frame.exits().raise(state, Thrown.anyOf(type)));
+        frame.exits().raise(state, ThrownType.ANY_UNCHECKED);
+        run.model.thrownBy(method).forEach(type -> frame.exits().raise(state, ThrownType.anyOf(type)));
     }
 
     void ofUnknownCode(Frame frame, State state) {
-        frame.exits().raise(state, Thrown.ANY_UNCHECKED);
-        frame.checked().forEach(type -> frame.exits().raise(state, Thrown.anyOf(type)));
+        frame.exits().raise(state, ThrownType.ANY_UNCHECKED);
+        frame.checked().forEach(type -> frame.exits().raise(state, ThrownType.anyOf(type)));
     }
 
     /** A row mapper, a comparator or an entity is code of the application. Closures add their exceptions themselves. */
@@ -133,9 +134,9 @@ record PossibleExceptions(Interpreter run) {
                 || !Trees.nameOf(argument).isEmpty();
     }
 
-    private List<Thrown> checked(Frame frame, String owner, String method, boolean isKnown, boolean mayRunOwnCode) {
+    private List<ThrownType> checked(Frame frame, String owner, String method, boolean isKnown, boolean mayRunOwnCode) {
         if (owner.startsWith("java.sql.") || owner.startsWith("javax.sql.")) {
-            return List.of(new Thrown("java.sql.SQLException", false, Thrown.Source.LIBRARY, false));
+            return List.of(new ThrownType("java.sql.SQLException", false, ThrownType.Source.LIBRARY, false));
         } else if (frame.checked().isEmpty()) {
             return List.of();
         }
@@ -144,14 +145,14 @@ record PossibleExceptions(Interpreter run) {
         // The exception of a method such as orElseThrow is that of its callback.
         Predicate<String> isDeclared = type -> declared.orElse(List.of()).stream()
                 .filter(each -> mayRunOwnCode || !each.equals(Exceptions.THROWABLE))
-                .anyMatch(each -> Thrown.anyOf(each).mayBe(module, type));
+                .anyMatch(each -> ThrownType.anyOf(each).mayBe(module, type));
         // A library whose signatures are known throws no checked exception of the application.
         Predicate<String> mayBeUndeclared = type -> declared.isEmpty()
                 || module.type(type).isEmpty()
                 || run.model.graph().isApplication(owner);
         return frame.checked().stream()
                 .filter(type -> isDeclared.test(type) || (!isKnown && mayBeUndeclared.test(type)))
-                .map(Thrown::anyOf)
+                .map(ThrownType::anyOf)
                 .toList();
     }
 }

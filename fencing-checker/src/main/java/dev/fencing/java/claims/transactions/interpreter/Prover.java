@@ -1,12 +1,12 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.budget.Diagnostics;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.rows.ComparisonJudge;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.resolve.Member;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.budget.DiagnosticProperties;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.rows.ComparisonJudge;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.program.resolve.Member;
 
 /**
  * Answers {@link Goal}s about one program. It gives each an {@link Interpreter} and a budget, and keeps what their runs
@@ -31,15 +31,15 @@ public final class Prover {
     }
 
     /** Runs a method with unknown arguments, and returns whether that finished within its budget. */
-    public boolean run(Goal goal, Member member, Passage proxied) {
+    public boolean run(Goal goal, Member member, ProxyPassage proxied) {
         Hooks hooks = new Hooks(goal, listed);
         Budget budget = new Budget();
         boolean isComplete = model.assumptions()
                 .during(
                         goal.assumed(),
                         () -> budget.attempt(() -> new Interpreter(this, goal, hooks, member).run(proxied)));
-        Diagnostics.record(
-                () -> Diagnostics.lineOfProof(goal.getClass().getSimpleName() + "(" + Gap.name(member) + ")", budget));
+        DiagnosticProperties.record(() -> DiagnosticProperties.lineOfProof(
+                goal.getClass().getSimpleName() + "(" + Gap.name(member) + ")", budget));
         if (!isComplete) {
             hooks.sites.giveUp(member.method().span(), Gap.TOO_LONG);
         }

@@ -1,19 +1,19 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.rows.RowTracker;
-import dev.fencing.code.commit.rows.Traces;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.Slots;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.rows.OverwriteLog;
+import dev.fencing.java.claims.transactions.rows.RowTracker;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Exits;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.Slots;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  *
  * <p>What is known of a locked row is in its transaction, and so in the input. Its key is in a field's slot, and its
  * query is fixed by its place. All else that the {@link RowTracker} keeps is either {@link Learnt}, or is repeated by
- * its {@link Traces}.
+ * its {@link OverwriteLog}.
  */
 final class RepeatedCalls {
 
@@ -52,9 +52,12 @@ final class RepeatedCalls {
 
     /** What a callee is given, apart from slots and marks. */
     private record Input(
-            Frame.Call call, Frame.Scope scope, List<Tracked> arguments, Map<ConnectionId, Transaction> transactions) {
+            Frame.Call call,
+            Frame.Scope scope,
+            List<TrackedValue> arguments,
+            Map<ConnectionId, Transaction> transactions) {
 
-        Stream<Tracked> operands() {
+        Stream<TrackedValue> operands() {
             return Stream.concat(Stream.of(call.self()), arguments.stream());
         }
     }
@@ -80,14 +83,15 @@ final class RepeatedCalls {
 
         /** Whether a state differs from its own only in slots and marks that the callee has not used. */
         boolean covers(State state) {
-            Stream<Mark> differing = Stream.concat(entry.marks().stream(), state.marks().stream())
+            Stream<PathMark> differing = Stream.concat(entry.marks().stream(), state.marks().stream())
                     .filter(each ->
                             entry.marks().contains(each) != state.marks().contains(each));
-            return differing.allMatch(each -> each instanceof Mark.Missed && !accesses.contains(new Slots.OfMark(each)))
+            return differing.allMatch(
+                            each -> each instanceof PathMark.Missed && !accesses.contains(new Slots.OfMark(each)))
                     && state.values().looksLike(entry.values(), this::reaches);
         }
 
-        private boolean reaches(State.Slot slot, Tracked value) {
+        private boolean reaches(State.Slot slot, TrackedValue value) {
             Budget.spend(accesses.size());
             return accesses.stream().anyMatch(each -> each.reaches(slot, value));
         }
@@ -107,7 +111,11 @@ final class RepeatedCalls {
     }
 
     Outcome of(
-            Frame.Call call, Frame.Scope scope, List<Tracked> arguments, State state, Function<State, Outcome> body) {
+            Frame.Call call,
+            Frame.Scope scope,
+            List<TrackedValue> arguments,
+            State state,
+            Function<State, Outcome> body) {
         Input input = new Input(call, scope, arguments, state.transactions());
         if (input.operands().anyMatch(each -> each.closure().isPresent())) {
             return body.apply(state);
@@ -137,12 +145,12 @@ final class RepeatedCalls {
     }
 
     private Learnt learnt(Input input, State entry, Predicate<Slots.Access> isMade, int lastPlace) {
-        List<Tracked> given =
+        List<TrackedValue> given =
                 Stream.concat(input.operands(), entry.values().ofFields(isMade)).toList();
         return new Learnt(
                 lastPlace,
                 run.keys.snapshot(
-                        Tracked.from(given).claims(),
+                        TrackedValue.from(given).claims(),
                         place -> run.stack.isBelow(place, input.call().id()),
                         lastPlace),
                 run.ownClaims.count(),
@@ -176,8 +184,8 @@ final class RepeatedCalls {
         addAccesses(earlier.accesses());
         run.skippedCallees += earlier.skippedCallees();
         run.tracker.traces.repeat(earlier.traces());
-        Set<Mark> added = ClaimId.without(entry.marks(), earlier.entry().marks());
-        Set<Mark> removed = ClaimId.without(earlier.entry().marks(), entry.marks());
+        Set<PathMark> added = ClaimId.without(entry.marks(), earlier.entry().marks());
+        Set<PathMark> removed = ClaimId.without(earlier.entry().marks(), entry.marks());
         Function<State, State> updated = end -> new State(
                 end.values().withChanges(earlier.entry().values(), entry.values()),
                 end.transactions(),

@@ -1,21 +1,21 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.rows.ReadColumns;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.claims.transactions.rows.ReadColumns;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedClosure;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.EmptyRows;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,10 +34,10 @@ import java.util.stream.Stream;
  * <p>One row stands for the batch. It is visited once, with any number of others before and after it, so what holds for
  * it holds for each. An operation that is not listed here loses the row, and a later change of the entity is reported.
  */
-record RowCalls(Interpreter run) {
+record RowLibraryCalls(Interpreter run) {
     /** Runs some code for one element, and returns its results. */
     interface Visit {
-        List<State.Result> of(Tracked element, State state);
+        List<State.Result> of(TrackedValue element, State state);
     }
 
     Optional<List<State.Result>> call(Invocation call, State state) {
@@ -55,7 +55,7 @@ record RowCalls(Interpreter run) {
                 .call(call, state)
                 .or(() -> computed(call, state).map(each -> List.of(state.giving(each))))
                 .or(() -> ofContainer(call, state));
-        results.ifPresent(any -> call.frame().exits().raise(state, Thrown.OF_LIBRARY));
+        results.ifPresent(any -> call.frame().exits().raise(state, ThrownType.OF_LIBRARY));
         return results;
     }
 
@@ -67,8 +67,8 @@ record RowCalls(Interpreter run) {
         if (!isSetter) {
             return List.copyOf(results);
         }
-        Tracked row = call.receiver();
-        Tracked value = call.arguments().get(0);
+        TrackedValue row = call.receiver();
+        TrackedValue value = call.arguments().get(0);
         return results.stream()
                 .flatMap(result ->
                         run.tracker.changes.store(call.frame(), call.call(), field, row, value, result.state()).stream()
@@ -77,10 +77,10 @@ record RowCalls(Interpreter run) {
     }
 
     /** Returns the value that is greater than a column by a constant. */
-    static Tracked plus(Tracked one, Tracked other) {
-        Tracked sum = Tracked.from(List.of(one, other));
-        Tracked base = one.object() instanceof RowValue ? one : other;
-        Constant added = (one.object() instanceof RowValue ? other : one).constant();
+    static TrackedValue plus(TrackedValue one, TrackedValue other) {
+        TrackedValue sum = TrackedValue.from(List.of(one, other));
+        TrackedValue base = one.object() instanceof RowValue ? one : other;
+        TrackedConstant added = (one.object() instanceof RowValue ? other : one).constant();
         boolean isPositive = added.isNumber() && added.number() > 0;
         if (isPositive && base.object() instanceof RowValue.Column column && column.isUnchanged()) {
             return sum.holding(new RowValue.Column(column.row(), column.attribute(), true, added.number()));
@@ -88,25 +88,25 @@ record RowCalls(Interpreter run) {
         return base.object() instanceof RowValue.Others ? sum.holding(base.object()) : sum;
     }
 
-    private Optional<Tracked> computed(Invocation call, State state) {
-        List<Tracked> given = call.arguments();
-        Tracked receiver = call.receiver();
+    private Optional<TrackedValue> computed(Invocation call, State state) {
+        List<TrackedValue> given = call.arguments();
+        TrackedValue receiver = call.receiver();
         if (receiver.object() instanceof RowValue.Whole whole
                 && !run.tracker.rows.source(whole.row()).isManaged()
                 && !Containers.isContainer(call.owner())
                 && ReadColumns.label(call.call()).isPresent()) {
             return ReadColumns.label(call.call())
-                    .map(label ->
-                            run.tracker.rows.column(whole.row(), label, state.giving(Tracked.from(List.of(receiver)))));
+                    .map(label -> run.tracker.rows.column(
+                            whole.row(), label, state.giving(TrackedValue.from(List.of(receiver)))));
         } else if (receiver.object() instanceof RowValue.Column column
                 && call.name().startsWith("plus")
                 && run.tracker.rows.source(column.row()).mapping().isLease(column.attribute())) {
             // A heartbeat plus a timeout is the end of the lease. A method with a body does not get here.
-            return Optional.of(Tracked.from(call.operands()).holding(column));
+            return Optional.of(TrackedValue.from(call.operands()).holding(column));
         }
         return Optional.ofNullable(
                 switch (Names.simple(call.owner()) + "." + call.name() + "/" + given.size()) {
-                    case "Math.incrementExact/1" -> plus(given.get(0), Tracked.of(Constant.of(1)));
+                    case "Math.incrementExact/1" -> plus(given.get(0), TrackedValue.of(TrackedConstant.of(1)));
                     case "Math.addExact/2" -> plus(given.get(0), given.get(1));
                     case "OptionalLong.of/1", "OptionalInt.of/1", "List.copyOf/1", "Collections.unmodifiableList/1" ->
                         given.get(0);
@@ -115,10 +115,10 @@ record RowCalls(Interpreter run) {
     }
 
     private Optional<List<State.Result>> ofContainer(Invocation call, State state) {
-        Tracked rows = call.receiver();
+        TrackedValue rows = call.receiver();
         if (rows.object() instanceof RowValue.OneOf only
                 && only.constants().size() == 1
-                && rows.constant().equals(Constant.ROWS)
+                && rows.constant().equals(TrackedConstant.ROWS)
                 && call.name().equals("orElse")) {
             return Optional.of(List.of(
                     state.giving(rows.is(only.constants().iterator().next()).holding(null))));
@@ -130,10 +130,10 @@ record RowCalls(Interpreter run) {
         if (isValue
                 || !hasRows
                 || run.model.graph().isApplication(call.owner())
-                || rows.constant().equals(Constant.NO_ROWS)) {
+                || rows.constant().equals(TrackedConstant.NO_ROWS)) {
             return Optional.empty();
         }
-        List<Closure> closures = call.closures().toList();
+        List<TrackedClosure> closures = call.closures().toList();
         String name = call.name();
         boolean isBatch = rows.object() instanceof RowValue.Batch;
         if (Set.of("stream", "toList", "list", "optional", "getContent").contains(name)
@@ -147,17 +147,18 @@ record RowCalls(Interpreter run) {
             return Optional.of(isBatch ? picked(call, state) : List.of(state.giving(rows)));
         } else if (name.equals("get")
                 || EmptyRows.requiresRow(name)
-                || (name.equals("orElse") && call.arguments().get(0).constant().equals(Constant.NULL))) {
-            if (!closures.isEmpty() && !rows.constant().equals(Constant.ROWS)) {
-                new InPlaceCallbacks(run).call(call.in(call.frame(), Tracked.of(Constant.NO_ROWS)), state);
+                || (name.equals("orElse") && call.arguments().get(0).constant().equals(TrackedConstant.NULL))) {
+            if (!closures.isEmpty() && !rows.constant().equals(TrackedConstant.ROWS)) {
+                new InPlaceCallbacks(run).call(call.in(call.frame(), TrackedValue.of(TrackedConstant.NO_ROWS)), state);
             }
             return Optional.of(
                     isBatch
                             ? picked(call, state)
                             : List.of(state.giving(rows.is(
-                                    rows.constant().equals(Constant.ROWS) && rows.object() instanceof RowValue.Whole
-                                            ? Constant.NOT_NULL
-                                            : Constant.UNKNOWN))));
+                                    rows.constant().equals(TrackedConstant.ROWS)
+                                                    && rows.object() instanceof RowValue.Whole
+                                            ? TrackedConstant.NOT_NULL
+                                            : TrackedConstant.UNKNOWN))));
         } else if (closures.isEmpty()
                 || closures.size() < call.arguments().size()
                 || !Set.of("filter", "map", "flatMap", "peek", "forEach", "ifPresent", "ifPresentOrElse")
@@ -198,32 +199,35 @@ record RowCalls(Interpreter run) {
                 .giving(others(call.receiver()));
     }
 
-    private List<State.Result> ofOptional(Invocation call, List<Closure> closures, State state) {
-        Tracked rows = call.receiver();
-        Tracked none = Tracked.UNKNOWN.is(Constant.NO_ROWS);
+    private List<State.Result> ofOptional(Invocation call, List<TrackedClosure> closures, State state) {
+        TrackedValue rows = call.receiver();
+        TrackedValue none = TrackedValue.UNKNOWN.is(TrackedConstant.NO_ROWS);
         List<State.Result> results = new ArrayList<>();
-        if (!rows.constant().equals(Constant.ROWS)) {
+        if (!rows.constant().equals(TrackedConstant.ROWS)) {
             results.addAll(
                     closures.size() > 1
                             ? run.closure(call.frame(), closures.get(1), List.of(), state)
                             : List.of(state.giving(none)));
         }
         for (State.Result each :
-                run.closure(call.frame(), closures.get(0), List.of(rows.is(Constant.UNKNOWN)), state)) {
-            Tracked value = each.value();
+                run.closure(call.frame(), closures.get(0), List.of(rows.is(TrackedConstant.UNKNOWN)), state)) {
+            TrackedValue value = each.value();
             switch (call.name()) {
                 case "filter" ->
                     Stream.of(true, false)
                             .filter(value::mayBe)
-                            .forEach(truth -> results.add(each.with(truth ? rows.is(Constant.ROWS) : none)));
+                            .forEach(truth -> results.add(each.with(truth ? rows.is(TrackedConstant.ROWS) : none)));
                 case "map" ->
                     results.add(each.with(
-                            value.constant().equals(Constant.NULL)
+                            value.constant().equals(TrackedConstant.NULL)
                                     ? none
                                     : value.constant().isBoolean()
-                                            ? value.is(Constant.ROWS)
+                                            ? value.is(TrackedConstant.ROWS)
                                                     .holding(new RowValue.OneOf(Set.of(value.constant())))
-                                            : value.is(value.constant().isKnown() ? Constant.ROWS : Constant.UNKNOWN)));
+                                            : value.is(
+                                                    value.constant().isKnown()
+                                                            ? TrackedConstant.ROWS
+                                                            : TrackedConstant.UNKNOWN)));
                 case "peek" -> results.add(each.with(rows));
                 default -> results.add(each);
             }
@@ -231,12 +235,12 @@ record RowCalls(Interpreter run) {
         return results;
     }
 
-    private List<State.Result> ofBatch(Invocation call, Closure closure, State state) {
-        Tracked rows = call.receiver();
+    private List<State.Result> ofBatch(Invocation call, TrackedClosure closure, State state) {
+        TrackedValue rows = call.receiver();
         List<State.Result> results = new ArrayList<>();
         for (State.Result each :
                 forEach(rows, state, (element, start) -> run.closure(call.frame(), closure, List.of(element), start))) {
-            Tracked value = each.value();
+            TrackedValue value = each.value();
             if (call.name().equals("filter")) {
                 Stream.of(true, false)
                         .filter(value::mayBe)
@@ -247,7 +251,7 @@ record RowCalls(Interpreter run) {
                                         || Objects.equals(
                                                 value.object(), element(rows).object())
                                 ? rows
-                                : Tracked.from(List.of(value))));
+                                : TrackedValue.from(List.of(value))));
             }
         }
         return results;
@@ -257,7 +261,7 @@ record RowCalls(Interpreter run) {
      * Visits the followed row of a batch once, with any number of others before and after it. Each result has the value
      * of that one visit.
      */
-    List<State.Result> forEach(Tracked rows, State entry, Visit visit) {
+    List<State.Result> forEach(TrackedValue rows, State entry, Visit visit) {
         Function<State, List<State>> others = start -> run.repeat(
                 List.of(start),
                 head -> head.stream()
@@ -273,16 +277,16 @@ record RowCalls(Interpreter run) {
                 .toList());
     }
 
-    private static Tracked element(Tracked rows) {
+    private static TrackedValue element(TrackedValue rows) {
         return rows.object() instanceof RowValue.Batch batch
                 ? rows.with(Set.<ClaimId>of())
-                        .is(Constant.UNKNOWN)
+                        .is(TrackedConstant.UNKNOWN)
                         .named(Optional.empty())
                         .holding(new RowValue.Whole(batch.row()))
                 : rows;
     }
 
-    private static Tracked others(Tracked rows) {
-        return Tracked.UNKNOWN.with(rows.handle()).holding(new RowValue.Others());
+    private static TrackedValue others(TrackedValue rows) {
+        return TrackedValue.UNKNOWN.with(rows.handle()).holding(new RowValue.Others());
     }
 }

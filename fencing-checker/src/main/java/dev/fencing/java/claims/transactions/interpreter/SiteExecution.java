@@ -1,13 +1,13 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.tree.Span;
-import dev.fencing.rule.check.StatementRole;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ public record SiteExecution(
         Span at,
         ConnectionId connection,
         Set<Site> sites,
-        Tracked values,
+        TrackedValue values,
         List<StatementRole> roles) {
 
     /** A write that takes no value from a claim belongs to that of its loop, or else to any that the code has. */

@@ -1,12 +1,12 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,35 +1,35 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.FrameworkCalls;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.program.Effect;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.library.Transactions;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Callee;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.model.Effect;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedClosure;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.libraries.TransactionApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.FrameworkCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Callee;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,12 +58,12 @@ record SourceCalls(Interpreter run) {
                 .toList();
         List<State.Result> results = new ArrayList<>();
         for (State state : run.expressions.operands(frame, operands, entry)) {
-            Tracked receiver = call.receiver().isEmpty()
+            TrackedValue receiver = call.receiver().isEmpty()
                     ? frame.call().self()
                     : isStatic
-                            ? Tracked.INPUT
+                            ? TrackedValue.INPUT
                             : state.get(frame.slot(call.receiver().get().span()));
-            List<Tracked> arguments = ExpressionInterpreter.valuesOf(frame, call.arguments(), state);
+            List<TrackedValue> arguments = ExpressionInterpreter.valuesOf(frame, call.arguments(), state);
             results.addAll(apply(
                     frame,
                     call,
@@ -75,7 +75,7 @@ record SourceCalls(Interpreter run) {
     }
 
     /** Calls a method reference. Without an object of its own, it may take its first argument for one. */
-    List<State.Result> reference(Frame frame, Closure closure, List<Tracked> arguments, State state) {
+    List<State.Result> reference(Frame frame, TrackedClosure closure, List<TrackedValue> arguments, State state) {
         Expression.Call call = frame.syntax().asCall(closure.code());
         List<Member> targets = frame.body().targets(call);
         boolean isUnbound = closure.receiver().isEmpty()
@@ -85,7 +85,7 @@ record SourceCalls(Interpreter run) {
         return apply(
                 frame,
                 call,
-                isUnbound ? arguments.get(0) : closure.receiver().orElse(Tracked.INPUT),
+                isUnbound ? arguments.get(0) : closure.receiver().orElse(TrackedValue.INPUT),
                 isUnbound ? arguments.subList(1, arguments.size()) : arguments,
                 state);
     }
@@ -97,14 +97,14 @@ record SourceCalls(Interpreter run) {
             return before;
         }
         boolean hasSource = frame.body().targets(call).stream().anyMatch(Member::hasBody);
-        List<Tracked> values = ExpressionInterpreter.valuesOf(frame, operands, before);
+        List<TrackedValue> values = ExpressionInterpreter.valuesOf(frame, operands, before);
         State state = before;
         for (Expression operand :
                 hasSource || call.receiver().isEmpty() || frame.body().types().isStatic(call)
                         ? operands
                         : List.of(Trees.root(call))) {
             StaticType type = frame.body().type(operand);
-            Tracked value = frame.variable(operand).map(before::get).orElse(Tracked.UNKNOWN);
+            TrackedValue value = frame.variable(operand).map(before::get).orElse(TrackedValue.UNKNOWN);
             boolean isData =
                     type.isContainer() || stores || (hasSource && !run.model.reachesDatabase(frame.body(), call));
             boolean mayChange = hasSource || stores || Containers.mutates(call.name());
@@ -115,9 +115,9 @@ record SourceCalls(Interpreter run) {
         return state;
     }
 
-    private boolean canKeepValues(StaticType type, Tracked object) {
+    private boolean canKeepValues(StaticType type, TrackedValue object) {
         // A template gives each statement an object of its own, and keeps none of its values.
-        if (Transactions.joins(type.name()) || Containers.isValue(type.name())) {
+        if (TransactionApis.joins(type.name()) || Containers.isValue(type.name())) {
             return false;
         }
         boolean isConnection = !object.connection().isNone() && StatementApis.keepsConnection(type.name());
@@ -125,7 +125,7 @@ record SourceCalls(Interpreter run) {
     }
 
     private List<State.Result> apply(
-            Frame frame, Expression.Call call, Tracked receiver, List<Tracked> arguments, State entry) {
+            Frame frame, Expression.Call call, TrackedValue receiver, List<TrackedValue> arguments, State entry) {
         Invocation invocation = new Invocation(
                 frame,
                 call,
@@ -200,7 +200,7 @@ record SourceCalls(Interpreter run) {
     }
 
     /** Whether a call on a closure runs its code, rather than a method that it inherits. */
-    private boolean runsCodeOf(Closure closure, Invocation call) {
+    private boolean runsCodeOf(TrackedClosure closure, Invocation call) {
         if (closure.code() instanceof Expression.New made
                 && !made.body().orElseThrow().methods().get(0).name().equals(call.name())) {
             return false;
@@ -223,10 +223,10 @@ record SourceCalls(Interpreter run) {
             boolean mayDisturb = run.model.has(callee, Effect.DATABASE)
                     && !FrameworkCalls.of(run.model.graph()).runsAfterTransaction(callee);
             if (run.goal.isReachedFrom(callee) || (state.isInTransaction() && mayDisturb)) {
-                List<Tracked> given =
-                        Collections.nCopies(callee.method().parameters().size(), Tracked.from(invocation.operands()));
+                List<TrackedValue> given = Collections.nCopies(
+                        callee.method().parameters().size(), TrackedValue.from(invocation.operands()));
                 state = run.detached.interpret(frame, invocation.span(), state, false, (inner, start) -> {
-                    Invocation later = new Invocation(inner, invocation.call(), Tracked.UNKNOWN, given, Set.of());
+                    Invocation later = new Invocation(inner, invocation.call(), TrackedValue.UNKNOWN, given, Set.of());
                     return body(later, callee, start);
                 });
             } else if (run.model.has(callee, Effect.DATABASE)) {
@@ -242,11 +242,11 @@ record SourceCalls(Interpreter run) {
         if (!isStatement && (!run.callees.isFollowed(invocation, target, state) || !target.hasSourceBody())) {
             return opaque(invocation, target, state);
         }
-        Passage known = run.model.spring().passage(frame.member(), invocation.call(), target);
-        Passage proxied = known == Passage.UNKNOWN
+        ProxyPassage known = run.model.spring().passage(frame.member(), invocation.call(), target);
+        ProxyPassage proxied = known == ProxyPassage.UNKNOWN
                         && !state.isInTransaction()
                         && new AssumedCalls(run).passesProxy(invocation, target)
-                ? Passage.ALWAYS
+                ? ProxyPassage.ALWAYS
                 : known;
         return run.boundaries.enter(
                 frame,
@@ -267,8 +267,8 @@ record SourceCalls(Interpreter run) {
                 ? run.ends.mayCommit(entry, Gap.mayCommit("a statement of " + Gap.name(target)))
                 : entry;
         State failed = state.updateAll(Transaction::restarted);
-        invocation.frame().exits().raise(failed, Thrown.OF_DATABASE);
-        run.model.thrownBy(target).forEach(type -> invocation.frame().exits().raise(failed, Thrown.anyOf(type)));
+        invocation.frame().exits().raise(failed, ThrownType.OF_DATABASE);
+        run.model.thrownBy(target).forEach(type -> invocation.frame().exits().raise(failed, ThrownType.anyOf(type)));
         return opaque(invocation, target, state);
     }
 
@@ -326,7 +326,7 @@ record SourceCalls(Interpreter run) {
         boolean queries = run.model.has(target, Effect.DATABASE);
         run.skippedCallees += queries ? 1 : 0;
         if (run.followsRows && run.model.has(target, Effect.LOADS_JOBS)) {
-            state = run.tracker.loaded.add(frame, invocation.span(), Mark.Loaded.How.POSSIBLY, state);
+            state = run.tracker.loaded.add(frame, invocation.span(), PathMark.Loaded.How.POSSIBLY, state);
         }
         if (target.isCompiled() && queries) {
             state = run.ends.mayCommit(state, Gap.UNFOLLOWED);
@@ -347,7 +347,10 @@ record SourceCalls(Interpreter run) {
                 && returnsUnclaimed
                 && (run.model.has(target, Effect.READS_JOBS) || run.model.sql().mayLeadToJob(invocation.type()));
         return List.of(
-                queries ? result.with(Handles.loaded(frame, result.value()).asCandidate(findsJobs)) : result);
+                queries
+                        ? result.with(
+                                ConnectionHandles.loaded(frame, result.value()).asCandidate(findsJobs))
+                        : result);
     }
 
     /** The result of a claim method is a new claim. A bare epoch belongs together with the key that was claimed. */
@@ -365,21 +368,23 @@ record SourceCalls(Interpreter run) {
                         frame,
                         invocation.span(),
                         many,
-                        each.with(Tracked.INPUT
+                        each.with(TrackedValue.INPUT
                                 .asEpoch(count == ClaimTypes.Count.NONE)
                                 .is(each.value().constant()))))
                 .map(each -> {
                     run.keys.claimed(each.value().claims(), invocation.arguments());
                     State state = run.ownClaims.returned(
                             each.value().claims().iterator().next(),
-                            run.tracker.loaded.add(frame, invocation.span(), Mark.Loaded.How.ITSELF, each.state()));
+                            run.tracker.loaded.add(frame, invocation.span(), PathMark.Loaded.How.ITSELF, each.state()));
                     for (Expression key : invocation.call().arguments()) {
                         for (LocalVariable variable :
                                 frame.syntax().variable(key).stream().toList()) {
-                            Tracked old = state.get(frame.slot(variable));
-                            Tracked value = count == ClaimTypes.Count.NONE
-                                    ? Tracked.INPUT.with(each.value().claims()).named(old.identity())
-                                    : old.without(Tracked.Taint.CANDIDATE);
+                            TrackedValue old = state.get(frame.slot(variable));
+                            TrackedValue value = count == ClaimTypes.Count.NONE
+                                    ? TrackedValue.INPUT
+                                            .with(each.value().claims())
+                                            .named(old.identity())
+                                    : old.without(TrackedValue.Taint.CANDIDATE);
                             // Of a list of keys, the claim may have won only some.
                             StaticType given = frame.body().type(key);
                             state = state.with(

@@ -1,25 +1,25 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Exits;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.KnownValues;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Cases;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Exits;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.KnownValues;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Cases;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  */
 record StatementInterpreter(Interpreter run) {
 
-    private record Caught(int clause, Thrown thrown) {}
+    private record Caught(int clause, ThrownType thrown) {}
 
     private static final List<String> UNLABELLED = List.of("");
 
@@ -119,7 +119,7 @@ record StatementInterpreter(Interpreter run) {
             }
         } else if (statement instanceof Statement.Leave leave) {
             Exits.Kind kind = leave.again() ? Exits.Kind.CONTINUE : Exits.Kind.BREAK;
-            states.forEach(each -> exits.add(new Exits.Exit(kind, leave.label(), each.giving(Tracked.UNKNOWN))));
+            states.forEach(each -> exits.add(new Exits.Exit(kind, leave.label(), each.giving(TrackedValue.UNKNOWN))));
         } else if (statement instanceof Statement.Yield result) {
             values(frame, Optional.of(result.value()), states)
                     .forEach(each -> exits.add(new Exits.Exit(Exits.Kind.YIELD, "", each)));
@@ -173,7 +173,7 @@ record StatementInterpreter(Interpreter run) {
                     continue;
                 }
                 ends.addAll(
-                        each.value().constant().equals(Constant.NO_ROWS)
+                        each.value().constant().equals(TrackedConstant.NO_ROWS)
                                 ? List.of(each.state())
                                 : run.repeat(
                                         List.of(each.state()),
@@ -201,7 +201,7 @@ record StatementInterpreter(Interpreter run) {
                 .map(each -> frame.body().type(each).name())
                 .filter(type -> !type.endsWith("[]") && !PlainCalls.throwsOnlyItsOwn(type))
                 .isPresent()) {
-            ends.forEach(state -> frame.exits().raise(state, Thrown.ANY_UNCHECKED));
+            ends.forEach(state -> frame.exits().raise(state, ThrownType.ANY_UNCHECKED));
         }
         ends.addAll(State.of(frame.exits().take(Exits.Kind.BREAK, UNLABELLED)));
         frame.exits().all().forEach(outer.exits()::add);
@@ -209,13 +209,13 @@ record StatementInterpreter(Interpreter run) {
     }
 
     private List<State> visitBatch(Frame frame, Statement.Loop loop, State.Result rows, List<String> labels) {
-        return State.of(new RowCalls(run)
+        return State.of(new RowLibraryCalls(run)
                 .forEach(
                         rows.value(),
                         rows.state(),
                         (element, state) -> visit(frame, loop, state.giving(element), labels).stream()
                                 .map(end -> run.withoutLocals(frame, loop.span(), loop.before(), end)
-                                        .giving(Tracked.UNKNOWN))
+                                        .giving(TrackedValue.UNKNOWN))
                                 .toList()));
     }
 
@@ -230,8 +230,9 @@ record StatementInterpreter(Interpreter run) {
                         variable.span(),
                         frame.body().type(loop.over().orElseThrow()).name(),
                         container.value(),
-                        container.with(container.value().is(Constant.UNKNOWN).asEpoch(false))));
-        Tracked element = state.get(frame.slot(frame.syntax().declaredBy(variable)));
+                        container.with(
+                                container.value().is(TrackedConstant.UNKNOWN).asEpoch(false))));
+        TrackedValue element = state.get(frame.slot(frame.syntax().declaredBy(variable)));
         return round(
                 frame.with(frame.scope()
                         .at(element.claims().stream()
@@ -254,7 +255,7 @@ record StatementInterpreter(Interpreter run) {
         Frame frame = outer.nested();
         List<State> ends = new ArrayList<>();
         for (State.Result selected : values(frame, Optional.of(selector), entry)) {
-            Tracked value = selected.value();
+            TrackedValue value = selected.value();
             List<State> unmatched = List.of(selected.state());
             List<List<State>> starts = new ArrayList<>();
             for (Statement.Case each : cases) {
@@ -285,7 +286,7 @@ record StatementInterpreter(Interpreter run) {
             }
         }
         List<State.Result> results = new ArrayList<>(frame.exits().take(Exits.Kind.BREAK, UNLABELLED));
-        ends.forEach(each -> results.add(each.giving(Tracked.UNKNOWN)));
+        ends.forEach(each -> results.add(each.giving(TrackedValue.UNKNOWN)));
         results.addAll(exhaustive ? frame.exits().take(Exits.Kind.YIELD, UNLABELLED) : List.of());
         frame.exits().all().forEach(outer.exits()::add);
         return State.Result.merge(results);
@@ -322,8 +323,8 @@ record StatementInterpreter(Interpreter run) {
         if (labels.isEmpty()) {
             return List.of(state.giving(false));
         } else if (!(labels.get(0) instanceof Expression.TypePattern)) {
-            List<Tracked> tests = labels.stream()
-                    .map(label -> Tracked.of(isEqual(frame, selected.value(), label)))
+            List<TrackedValue> tests = labels.stream()
+                    .map(label -> TrackedValue.of(isEqual(frame, selected.value(), label)))
                     .toList();
             return Stream.of(true, false)
                     .filter(truth -> truth
@@ -350,10 +351,10 @@ record StatementInterpreter(Interpreter run) {
     }
 
     /** The label of an enum constant need not be in scope, so only its name is compared. */
-    private static Constant isEqual(Frame frame, Tracked selector, Expression label) {
-        return selector.constant().kind() == Constant.Kind.ENUM
-                ? Constant.of(KnownValues.matches(frame.body(), selector, label))
-                : KnownValues.apply("==", List.of(selector, Tracked.of(KnownValues.of(frame.body(), label))));
+    private static TrackedConstant isEqual(Frame frame, TrackedValue selector, Expression label) {
+        return selector.constant().kind() == TrackedConstant.Kind.ENUM
+                ? TrackedConstant.of(KnownValues.matches(frame.body(), selector, label))
+                : KnownValues.apply("==", List.of(selector, TrackedValue.of(KnownValues.of(frame.body(), label))));
     }
 
     private List<State.Result> guarded(Frame frame, Statement.Case clause, State matched) {
@@ -372,7 +373,7 @@ record StatementInterpreter(Interpreter run) {
         List<State> ends = new ArrayList<>(withResources(body, attempt, 0, entry));
         if (!attempt.catches().isEmpty()) {
             // Operators throw too, and not only calls.
-            both(entry, ends).forEach(each -> body.exits().raise(each, Thrown.OF_LIBRARY));
+            both(entry, ends).forEach(each -> body.exits().raise(each, ThrownType.OF_LIBRARY));
         }
         Frame handlers = outer.nested();
         Map<Caught, List<State>> entered = new LinkedHashMap<>();
@@ -383,9 +384,9 @@ record StatementInterpreter(Interpreter run) {
                 for (String type : types.apply(clause)) {
                     if (!isCaught && exit.thrown().mayBe(module, type)) {
                         isCaught = exit.thrown().is(module, type);
-                        Thrown caught = isCaught
+                        ThrownType caught = isCaught
                                 ? exit.thrown()
-                                : new Thrown(
+                                : new ThrownType(
                                         type,
                                         false,
                                         exit.thrown().source(),
@@ -457,7 +458,7 @@ record StatementInterpreter(Interpreter run) {
     private List<State.Result> values(Frame frame, Optional<Expression> code, List<State> states) {
         return State.Result.merge(states.stream()
                 .flatMap(state -> code.map(each -> run.expressions.evaluate(frame, each, state).stream())
-                        .orElseGet(() -> Stream.of(state.giving(Tracked.UNKNOWN))))
+                        .orElseGet(() -> Stream.of(state.giving(TrackedValue.UNKNOWN))))
                 .toList());
     }
 

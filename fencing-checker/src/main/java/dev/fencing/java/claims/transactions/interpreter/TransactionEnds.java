@@ -1,10 +1,10 @@
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Transaction;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.Transaction;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -3,6 +3,6 @@
  * use {@code Prover}.
  */
 @NullMarked
-package dev.fencing.code.commit.interpreter;
+package dev.fencing.java.claims.transactions.interpreter;
 
 import org.jspecify.annotations.NullMarked;

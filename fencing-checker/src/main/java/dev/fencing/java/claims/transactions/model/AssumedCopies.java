@@ -1,14 +1,14 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.Rule;
+import dev.fencing.finding.Rule;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.Set;
 
 /**

@@ -1,18 +1,18 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.ClaimCallers;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.MethodsLeadingToClaims;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,8 +48,9 @@ public final class ClaimMethods {
         this.model = model;
         this.graph = model.graph();
         this.methods = graph.members()
-                .filter(each ->
-                        ClaimCallers.of(graph.module()).has(each.method().name()) && model.claims(each))
+                .filter(each -> MethodsLeadingToClaims.of(graph.module())
+                                .has(each.method().name())
+                        && model.claims(each))
                 .toList();
         this.claiming = model.links().above(methods.stream());
     }

@@ -1,4 +1,4 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
 /** What a method may do, itself or in its callees. */
 public enum Effect {

@@ -1,24 +1,24 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.execution.Components;
-import dev.fencing.code.execution.JobCode;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Frameworks;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Usages;
+import dev.fencing.java.jobs.execution.Components;
+import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Frameworks;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  *
  * <p>A value from such a field gets a claim that no check can cover, so each write of it is reported.
  */
-public final class Buffers {
+public final class FieldsBetweenJobs {
 
     private final TransactionModel model;
     private final CallGraph graph;
@@ -47,7 +47,7 @@ public final class Buffers {
     private final Map<Member, Boolean> workers = new HashMap<>();
     private final Fixpoint<Member, Boolean> keeping = new Fixpoint<>(method -> Set.of(keepsValue(method)));
 
-    Buffers(TransactionModel model) {
+    FieldsBetweenJobs(TransactionModel model) {
         this.model = model;
         this.graph = model.graph();
     }

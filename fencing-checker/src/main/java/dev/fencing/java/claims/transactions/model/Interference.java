@@ -1,19 +1,19 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.spring.ProxyAdvice;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.models.orm.PersistenceContextCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.flow.models.orm.PersistenceContextCalls;
+import dev.fencing.java.jobs.spring.ProxyAdvice;
+import dev.fencing.java.libraries.EmptyRows;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 
 /**
  * Decides whether a method may do more to its caller's transaction than send statements whose failures it lets out.

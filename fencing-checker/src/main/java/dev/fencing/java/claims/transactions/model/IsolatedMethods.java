@@ -1,16 +1,16 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.types.Lambdas;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Lambdas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ public final class IsolatedMethods {
                 ? model.spring().advice(method).transaction().map(rules -> rules.propagation())
                 : Optional.empty();
         // A call that bypasses the proxy has its caller's transaction, or none.
-        if (declared.isEmpty() || model.spring().passage(method) != Passage.ALWAYS) {
+        if (declared.isEmpty() || model.spring().passage(method) != ProxyPassage.ALWAYS) {
             return Optional.empty();
         }
         return takesOnlyData(method) && !runsGivenSql(method) ? declared : Optional.empty();

@@ -1,24 +1,25 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.execution.EntryPoints;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.execution.Placements.Placement;
-import dev.fencing.code.execution.Start;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.RequestHandlers;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.types.Repositories;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.execution.Placements.Placement;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.jobs.execution.Start;
+import dev.fencing.java.jobs.spring.OpenInView;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.RequestHandlers;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -199,7 +200,7 @@ public final class JobLoads {
     }
 
     Stream<Links.Link> callsOnThread(Member callee) {
-        return model.spring().advice(callee).isAsynchronous() && model.spring().passage(callee) == Passage.ALWAYS
+        return model.spring().advice(callee).isAsynchronous() && model.spring().passage(callee) == ProxyPassage.ALWAYS
                 ? Stream.empty()
                 : model.links().to(callee).stream()
                         .filter(link -> !link.places().equals(Set.of(Placement.ELSEWHERE)));

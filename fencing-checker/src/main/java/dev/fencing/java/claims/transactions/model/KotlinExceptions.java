@@ -1,15 +1,15 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.library.KotlinHint;
-import dev.fencing.code.library.KotlinLibrary;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.KotlinHint;
+import dev.fencing.java.libraries.KotlinLibrary;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +115,7 @@ public final class KotlinExceptions {
         return body.syntax()
                         .nodes(Statement.Throw.class)
                         .allMatch(each ->
-                                Thrown.anyOf(body.type(each.value()).name()).isUnchecked(model.module()))
+                                ThrownType.anyOf(body.type(each.value()).name()).isUnchecked(model.module()))
                 && body.syntax().expressions().stream()
                         .noneMatch(each -> each instanceof Expression.TooDeep
                                 || KotlinHint.OR_THROW.isAt(code, each.span().end()))

@@ -1,13 +1,13 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.state.Thrown;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.Exceptions;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.program.types.ThrownType;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
 import java.lang.reflect.Executable;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,8 @@ public record LibraryExceptions(TransactionModel model) {
                                     : Optional.of(overloads.stream()
                                             .flatMap(List::stream)
                                             .distinct()
-                                            .filter(type -> !Thrown.anyOf(type).isUnchecked(module))
+                                            .filter(type ->
+                                                    !ThrownType.anyOf(type).isUnchecked(module))
                                             .toList()));
                 })
                 .types();

@@ -1,21 +1,21 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.cfg.Fixpoint;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.spring.ProxyAdvice;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.models.orm.PersistenceContextCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.check.RowRead;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.check.StatementTrait;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.flow.models.orm.PersistenceContextCalls;
+import dev.fencing.java.jobs.spring.ProxyAdvice;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sqlrules.check.RowRead;
+import dev.fencing.sqlrules.check.StatementRole;
+import dev.fencing.sqlrules.check.StatementTrait;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -169,7 +169,9 @@ public final class MethodEffects {
         if (model.sql().declared().derivesSearch(member)) {
             found.add(Effect.SEARCHES_JOBS);
         }
-        if (View.of(model.module()) == View.ONE_MODULE && statements.isEmpty() && isUnseen(member)) {
+        if (BuildVisibility.of(model.module()) == BuildVisibility.ONE_MODULE
+                && statements.isEmpty()
+                && isUnseen(member)) {
             found.add(Effect.UNSEEN);
         }
         return found;

@@ -1,19 +1,19 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.EpochTypes;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.Sources;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.FreshValues;
-import dev.fencing.code.types.Usages;
-import dev.fencing.proof.claim.ClaimOutput;
-import dev.fencing.rule.check.StatementTrait;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.EpochTypes;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.FreshValues;
+import dev.fencing.java.program.types.Usages;
+import dev.fencing.java.syntax.scope.ValueSources;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sql.proof.claim.ClaimOutput;
+import dev.fencing.sqlrules.check.StatementTrait;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +80,7 @@ record OverwrittenEpochs(TransactionModel model) {
     /** Such a key contains the epoch, a random value, or the result of a call, such as the number of a request. */
     private boolean mayDifferByClaim(Mention key) {
         TypedBody body = model.graph().body(key.member());
-        for (Expression part : Sources.ends(key.at(), each -> parts(body, each))) {
+        for (Expression part : ValueSources.ends(key.at(), each -> parts(body, each))) {
             Optional<KnownField> field =
                     part instanceof Expression.Call call ? body.returnedField(call) : body.field(part);
             boolean isEpoch =

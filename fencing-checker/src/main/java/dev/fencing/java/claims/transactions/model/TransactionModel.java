@@ -1,36 +1,37 @@
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.assumptions.Assumptions;
-import dev.fencing.code.assumptions.Doubt;
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.spring.ProxyAdvice;
-import dev.fencing.code.commit.spring.SpringModel;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.dataflow.EpochResults;
-import dev.fencing.code.execution.Links;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeParameter;
-import dev.fencing.code.types.Exceptions;
-import dev.fencing.code.types.Lambdas;
-import dev.fencing.code.value.Callee;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.table.TableName;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.flow.evaluation.EpochResults;
+import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.jobs.spring.ProxyAdvice;
+import dev.fencing.java.jobs.spring.SpringModel;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.assumptions.Assumptions;
+import dev.fencing.java.program.assumptions.Doubt;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Exceptions;
+import dev.fencing.java.program.types.Lambdas;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeParameter;
+import dev.fencing.java.values.Callee;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class TransactionModel {
     private final SpringModel spring;
     private final ClaimTypes types;
     private final KeyFields keyFields;
-    private final Buffers buffers;
+    private final FieldsBetweenJobs buffers;
     private final MethodEffects effects;
     private final JobLoads jobLoads = new JobLoads(this);
     private final IsolatedMethods isolation = new IsolatedMethods(this);
@@ -73,7 +74,7 @@ public final class TransactionModel {
         this.spring = new SpringModel(graph, sql);
         this.types = new ClaimTypes(graph.module());
         this.keyFields = new KeyFields(this);
-        this.buffers = new Buffers(this);
+        this.buffers = new FieldsBetweenJobs(this);
         this.effects = new MethodEffects(this, reachesJavaCheck);
     }
 
@@ -97,7 +98,7 @@ public final class TransactionModel {
         return keyFields;
     }
 
-    public Buffers buffers() {
+    public FieldsBetweenJobs buffers() {
         return buffers;
     }
 

@@ -3,6 +3,6 @@
  * hold a claim. Start at {@code TransactionModel}.
  */
 @NullMarked
-package dev.fencing.code.commit.program;
+package dev.fencing.java.claims.transactions.model;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,10 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Tracked;
+import dev.fencing.java.claims.transactions.claimcheck.CallStack;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.program.resolve.Position;
 
 /**
  * Decides whether a run may rely on a claim check in Java. It may only if the rules for claim tables see that check
@@ -16,7 +16,7 @@ public interface ComparisonJudge {
     record Comparison(Position lock, Position test) {}
 
     /** Whether the rules judge the origin of the epoch with which the row is compared. */
-    boolean judgesEpoch(CallStack stack, ClaimKeys keys, Comparison comparison, Tracked epoch);
+    boolean judgesEpoch(CallStack stack, ClaimKeys keys, Comparison comparison, TrackedValue epoch);
 
     /** Whether the table's protocol has a claim check that passes whenever the tests of a row do. */
     boolean judgesCondition(CallStack stack, RowSource source, LockedRow row);

@@ -1,13 +1,13 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sql.tables.ClaimTable;
 
 /** Learns where Java compares a claim's epoch with that of its locked row. */
 public interface ComparisonListener {
 
-    void compared(Frame frame, Expression test, ClaimTable table, Tracked epoch, State state);
+    void compared(Frame frame, Expression test, ClaimTable table, TrackedValue epoch, State state);
 }

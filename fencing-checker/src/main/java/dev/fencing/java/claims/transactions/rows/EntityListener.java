@@ -1,11 +1,11 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.claimcheck.GapListener;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.claimcheck.GapListener;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.Set;
 
 /** A question whose sites are the changes of a job's entity. Only its run has {@link EntityStores}. */

@@ -1,24 +1,24 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.table.RowLock;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.RowLock;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -38,13 +38,13 @@ import java.util.stream.Stream;
  */
 public record EntityStores(RowTracker run, EntityListener listener) {
 
-    public ClaimedRows claimedRows() {
-        return new ClaimedRows(run, listener);
+    public ReturnedRowsCheck claimedRows() {
+        return new ReturnedRowsCheck(run, listener);
     }
 
     /** Notes an expression that changes a job. A callee may change any job that it is given. */
-    public State reached(Frame frame, Expression change, Set<Site> sites, List<Tracked> operands, State before) {
-        List<Tracked> jobs = operands.subList(0, 1);
+    public State reached(Frame frame, Expression change, Set<Site> sites, List<TrackedValue> operands, State before) {
+        List<TrackedValue> jobs = operands.subList(0, 1);
         if (change instanceof Expression.Call call) {
             TypedBody body = frame.body();
             List<Expression> written = Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
@@ -61,8 +61,8 @@ public record EntityStores(RowTracker run, EntityListener listener) {
                     .toList();
         }
         State state = before;
-        for (Tracked job : jobs.isEmpty() ? List.of(Tracked.UNKNOWN) : jobs) {
-            state = changed(frame, sites, job, Tracked.from(operands), state);
+        for (TrackedValue job : jobs.isEmpty() ? List.of(TrackedValue.UNKNOWN) : jobs) {
+            state = changed(frame, sites, job, TrackedValue.from(operands), state);
         }
         return state;
     }
@@ -73,7 +73,14 @@ public record EntityStores(RowTracker run, EntityListener listener) {
     }
 
     /** Notes an assignment to an attribute of a locked row. */
-    State inRow(Frame frame, Set<Site> sites, int row, String attribute, Tracked target, Tracked value, State before) {
+    State inRow(
+            Frame frame,
+            Set<Site> sites,
+            int row,
+            String attribute,
+            TrackedValue target,
+            TrackedValue value,
+            State before) {
         listener.stored(sites, attribute);
         return changed(frame, sites, target, value, before)
                 .withRow(row, each -> sites.isEmpty() ? each.with(LockedRow.Flag.STORED_ELSEWHERE) : each);
@@ -82,7 +89,7 @@ public record EntityStores(RowTracker run, EntityListener listener) {
     /**
      * Notes an assignment to any other object. If that is a job which has a row already, it is not known to be locked.
      */
-    void outsideRow(Frame frame, Expression change, Set<Site> sites, KnownField field, Tracked target) {
+    void outsideRow(Frame frame, Expression change, Set<Site> sites, KnownField field, TrackedValue target) {
         boolean isOfJob = !sites.isEmpty()
                 && run.model.sql().jobTableOf(field.in().type().qualifiedName()).isPresent();
         if (isOfJob && !isNew(frame, change, target) && !(target.object() instanceof RowValue.Others)) {
@@ -91,7 +98,7 @@ public record EntityStores(RowTracker run, EntityListener listener) {
     }
 
     /** Adds an attribute that the table's declaration does not name to the statement of a row. */
-    State withOther(int row, String attribute, Tracked value, State state) {
+    State withOther(int row, String attribute, TrackedValue value, State state) {
         RowMapping mapping = run.rows.source(row).mapping();
         if (!mapping.mapped(attribute).map(Attribute::isPersistent).orElse(true)) {
             return state;
@@ -103,7 +110,7 @@ public record EntityStores(RowTracker run, EntityListener listener) {
     }
 
     /** Notes a call that saves or deletes an entity. */
-    State saved(Invocation call, Tracked job, State state) {
+    State saved(Invocation call, TrackedValue job, State state) {
         return call.sites().isEmpty() ? state : changed(call.frame(), call.sites(), job, job, state);
     }
 
@@ -111,7 +118,7 @@ public record EntityStores(RowTracker run, EntityListener listener) {
         sites.forEach(each -> listener.fail(each, gap));
     }
 
-    private static boolean isNew(Frame frame, Expression change, Tracked target) {
+    private static boolean isNew(Frame frame, Expression change, TrackedValue target) {
         boolean isBeingBuilt = frame.member().isConstructor()
                 && Trees.changedBy(change)
                         .flatMap(frame.body().types()::ownField)
@@ -121,8 +128,8 @@ public record EntityStores(RowTracker run, EntityListener listener) {
         return isBeingBuilt || isJustCreated || target.object() instanceof RowValue.OfNewObject;
     }
 
-    private State changed(Frame frame, Set<Site> sites, Tracked job, Tracked values, State before) {
-        if (job.object() instanceof RowValue.Others || job.constant().equals(Constant.NULL)) {
+    private State changed(Frame frame, Set<Site> sites, TrackedValue job, TrackedValue values, State before) {
+        if (job.object() instanceof RowValue.Others || job.constant().equals(TrackedConstant.NULL)) {
             return before;
         }
         if (!(job.object() instanceof RowValue.OfRow own)
@@ -145,7 +152,7 @@ public record EntityStores(RowTracker run, EntityListener listener) {
         boolean claims = run.stack.isInClaimMethod();
         State state = before.withRow(
                         own.row(), each -> (claims ? each.with(LockedRow.Flag.IN_CLAIM_METHOD) : each).changedAt(sites))
-                .marked(new Mark.Unflushed(connection));
+                .marked(new PathMark.Unflushed(connection));
         for (Site site : sites) {
             listener.met(site);
             // Like any other write of a holder, it must take its values from checked claims only.

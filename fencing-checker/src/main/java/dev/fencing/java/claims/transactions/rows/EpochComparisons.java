@@ -1,16 +1,16 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.table.RowLock;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sql.tables.RowLock;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +51,13 @@ public final class EpochComparisons {
 
     /** Returns the results of comparing a row's epoch with another value, or nothing if that is no claim check. */
     Optional<List<State.Result>> compare(
-            Frame frame, Expression test, int row, Tracked epoch, boolean isByValue, boolean mayBeNull, State state) {
+            Frame frame,
+            Expression test,
+            int row,
+            TrackedValue epoch,
+            boolean isByValue,
+            boolean mayBeNull,
+            State state) {
         RowSource source = run.rows.source(row);
         Position at = new Position(frame.member(), test.span());
         Set<ClaimId> proved = source.keys() > 0

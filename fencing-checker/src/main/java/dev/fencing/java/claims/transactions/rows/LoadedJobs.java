@@ -1,27 +1,27 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.program.ImplicitLoads;
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.models.orm.PersistenceContextCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.table.TableName;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.model.ImplicitLoads;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.flow.models.orm.PersistenceContextCalls;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.TableName;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class LoadedJobs {
     private static final ConnectionId SHARED = ConnectionId.NONE;
 
     private final RowTracker run;
-    private final Map<Mark.Loaded.How, Position> places = new EnumMap<>(Mark.Loaded.How.class);
+    private final Map<PathMark.Loaded.How, Position> places = new EnumMap<>(PathMark.Loaded.How.class);
     private int count;
 
     LoadedJobs(RowTracker run) {
@@ -62,11 +62,11 @@ public final class LoadedJobs {
     /**
      * Returns the state in which the first method starts, after what its web request has loaded.
      *
-     * @param mayJoin whether the goal allows {@link Mark.JoinsLoads}
+     * @param mayJoin whether the goal allows {@link PathMark.JoinsLoads}
      */
     public State atStart(Frame frame, boolean mayJoin) {
         boolean joinsLoads = mayJoin && run.followsRows && run.model.isolation().locksOnlyInCallees(frame.member());
-        State start = joinsLoads ? State.START.marked(new Mark.JoinsLoads()) : State.START;
+        State start = joinsLoads ? State.START.marked(new PathMark.JoinsLoads()) : State.START;
         return addImplicit(frame, loads -> loads.byRequest(frame.member()), start);
     }
 
@@ -78,40 +78,40 @@ public final class LoadedJobs {
     /** Returns the state after a field or a getter has been read, which may be an association. */
     public State navigated(Frame frame, Expression access, State state) {
         return run.followsRows && run.model.jobLoads().implicit().navigates(frame.body(), access)
-                ? add(frame, access.span(), Mark.Loaded.How.IMPLICITLY, state)
+                ? add(frame, access.span(), PathMark.Loaded.How.IMPLICITLY, state)
                 : state;
     }
 
     /** Returns the state after a query has locked a job. It does not lock those of the eager associations. */
     State locked(Invocation query, State before) {
-        State state = add(query.frame(), query.span(), Mark.Loaded.How.LOCKED, before);
+        State state = add(query.frame(), query.span(), PathMark.Loaded.How.LOCKED, before);
         return run.model
                         .jobLoads()
                         .implicit()
                         .bringsOtherJobs(query.type().content().name())
-                ? add(query.frame(), query.span(), Mark.Loaded.How.IMPLICITLY, state)
+                ? add(query.frame(), query.span(), PathMark.Loaded.How.IMPLICITLY, state)
                 : state;
     }
 
     private State addImplicit(Frame frame, Function<ImplicitLoads, Optional<Position>> search, State state) {
         return run.followsRows
                 ? search.apply(run.model.jobLoads().implicit())
-                        .map(at -> add(frame, at, Mark.Loaded.How.IMPLICITLY, state))
+                        .map(at -> add(frame, at, PathMark.Loaded.How.IMPLICITLY, state))
                         .orElse(state)
                 : state;
     }
 
-    public State add(Frame frame, Span at, Mark.Loaded.How how, State state) {
+    public State add(Frame frame, Span at, PathMark.Loaded.How how, State state) {
         return add(frame, new Position(frame.member(), at), how, state);
     }
 
-    private State add(Frame frame, Position at, Mark.Loaded.How how, State state) {
+    private State add(Frame frame, Position at, PathMark.Loaded.How how, State state) {
         if (!run.followsRows) {
             return state;
         }
         run.traces.leave(this, () -> count++);
         ConnectionId context = frame.scope().context();
-        Mark mark = new Mark.Loaded(state.on(context).isPresent() ? context : SHARED, how);
+        PathMark mark = new PathMark.Loaded(state.on(context).isPresent() ? context : SHARED, how);
         if (state.marks().contains(mark) || (state.on(context).isEmpty() && !outlives(context, how))) {
             return state;
         }
@@ -122,23 +122,23 @@ public final class LoadedJobs {
     /** Returns the state in which the transaction of a connection can end. */
     public State ending(ConnectionId connection, State before) {
         State state = before;
-        for (Mark mark : before.marks()) {
-            if (mark instanceof Mark.Loaded loaded
+        for (PathMark mark : before.marks()) {
+            if (mark instanceof PathMark.Loaded loaded
                     && loaded.connection().equals(connection)
                     && outlives(connection, loaded.how())) {
-                state = state.marked(new Mark.Loaded(SHARED, loaded.how()));
+                state = state.marked(new PathMark.Loaded(SHARED, loaded.how()));
             }
         }
         return state;
     }
 
-    private boolean outlives(ConnectionId context, Mark.Loaded.How how) {
+    private boolean outlives(ConnectionId context, PathMark.Loaded.How how) {
         // Under a savepoint, the context is that of the transaction around it.
         if (context.equals(ConnectionId.UNKNOWN) || run.model.jobLoads().mayBeInRequest(run.stack.first())) {
             return true;
         }
         // A caller's transaction keeps the entities. It keeps their locks too, so a locked one stays up to date.
-        return how != Mark.Loaded.How.LOCKED
+        return how != PathMark.Loaded.How.LOCKED
                 && context.equals(ConnectionId.THREAD)
                 && run.model.mayBeInTransaction(run.stack.first());
     }
@@ -151,23 +151,24 @@ public final class LoadedJobs {
         boolean joins = context.equals(ConnectionId.THREAD);
         boolean shares = joins || run.model.jobLoads().mayBeInRequest(run.stack.first());
         boolean hasFailed = state.on(context).filter(Transaction::failed).isPresent();
-        Predicate<Mark.Loaded.How> byEarlierTransaction =
-                how -> shares && state.marks().contains(new Mark.Loaded(SHARED, how));
-        Predicate<Mark.Loaded.How> byThisTransaction = how ->
-                state.marks().contains(new Mark.Loaded(context, how)) && (how != Mark.Loaded.How.LOCKED || hasFailed);
+        Predicate<PathMark.Loaded.How> byEarlierTransaction =
+                how -> shares && state.marks().contains(new PathMark.Loaded(SHARED, how));
+        Predicate<PathMark.Loaded.How> byThisTransaction =
+                how -> state.marks().contains(new PathMark.Loaded(context, how))
+                        && (how != PathMark.Loaded.How.LOCKED || hasFailed);
         // A load in a caller's transaction is judged when the proof is tried from that caller.
-        BooleanSupplier isKnown = () -> Stream.of(Mark.Loaded.How.values())
-                        .filter(how -> how != Mark.Loaded.How.POSSIBLY)
+        BooleanSupplier isKnown = () -> Stream.of(PathMark.Loaded.How.values())
+                        .filter(how -> how != PathMark.Loaded.How.POSSIBLY)
                         .anyMatch(byThisTransaction)
                 || (joins
                         && run.model.mayBeInTransaction(run.stack.first())
-                        && (byEarlierTransaction.test(Mark.Loaded.How.ITSELF)
+                        && (byEarlierTransaction.test(PathMark.Loaded.How.ITSELF)
                                 || run.model
                                         .jobLoads()
                                         .before(run.stack.first(), true, isChecked)
                                         .isPresent()));
-        return Stream.of(Mark.Loaded.How.values())
-                .filter(how -> !isChecked || how == Mark.Loaded.How.ITSELF)
+        return Stream.of(PathMark.Loaded.How.values())
+                .filter(how -> !isChecked || how == PathMark.Loaded.How.ITSELF)
                 .filter(byEarlierTransaction.or(byThisTransaction))
                 .findFirst()
                 .map(places::get)
@@ -179,13 +180,13 @@ public final class LoadedJobs {
                                 "this job is not in the persistence context yet, although the code at "
                                         + load.describe() + " may have loaded it"))
                 // A load that only shares a web request with the lock, or is not certain, is merely a possible one.
-                .map(load -> byThisTransaction.test(Mark.Loaded.How.ITSELF)
+                .map(load -> byThisTransaction.test(PathMark.Loaded.How.ITSELF)
                         ? GapKind.LOADED_BEFORE.of(load)
                         : GapKind.POSSIBLY_LOADED_BEFORE.of(load));
     }
 
     /** Returns the state after a statement has changed rows of a claim table, which refreshes no object. */
-    State outdated(Sent statement, TableName table, State before) {
+    State outdated(StatementInRun statement, TableName table, State before) {
         Invocation call = statement.call();
         if (isAssumedForOtherRows(statement, table, before)) {
             return before;
@@ -198,12 +199,12 @@ public final class LoadedJobs {
                         : state;
             }
         }
-        return state.marks().contains(new Mark.Loaded(call.frame().scope().context(), Mark.Loaded.How.LOCKED))
-                ? add(call.frame(), call.span(), Mark.Loaded.How.ITSELF, state)
+        return state.marks().contains(new PathMark.Loaded(call.frame().scope().context(), PathMark.Loaded.How.LOCKED))
+                ? add(call.frame(), call.span(), PathMark.Loaded.How.ITSELF, state)
                 : state;
     }
 
-    private boolean isAssumedForOtherRows(Sent statement, TableName table, State state) {
+    private boolean isAssumedForOtherRows(StatementInRun statement, TableName table, State state) {
         Invocation call = statement.call();
         if (!run.model.assumptions().mayCover(Premise.FRESH_ENTITY)) {
             return false;
@@ -220,7 +221,7 @@ public final class LoadedJobs {
                 Premise.FRESH_ENTITY, call.position(), "this statement changes no job that the transaction has loaded");
     }
 
-    private boolean namesKnownJob(Sent statement, ExecutedSql.Sql text, TableName table, State state) {
+    private boolean namesKnownJob(StatementInRun statement, ExecutedSql.Sql text, TableName table, State state) {
         return text.role().check().isPresent()
                 || text.role().rowWrite().stream()
                         .map(write -> statement.values(text, write.key(), state))
@@ -237,7 +238,7 @@ public final class LoadedJobs {
             return before;
         }
         ConnectionId context = call.frame().scope().context();
-        Mark unflushed = new Mark.Unflushed(context);
+        PathMark unflushed = new PathMark.Unflushed(context);
         State state = PersistenceContextCalls.isFlushedBy(call.body(), call.call())
                 ? before.unmarked(unflushed::equals)
                 : before;
@@ -264,7 +265,7 @@ public final class LoadedJobs {
             }
         }
         return PersistenceContextCalls.isEmptiedBy(call.body(), call.call())
-                ? state.unmarked(mark -> mark instanceof Mark.Loaded loaded
+                ? state.unmarked(mark -> mark instanceof PathMark.Loaded loaded
                         && (loaded.connection().equals(context)
                                 || (loaded.connection().equals(SHARED) && context.equals(ConnectionId.THREAD))))
                 : state;

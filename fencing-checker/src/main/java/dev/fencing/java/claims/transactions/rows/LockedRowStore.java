@@ -1,18 +1,18 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.state.ConnectionId;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.table.TableName;
+import dev.fencing.java.claims.transactions.state.ConnectionId;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.TableName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Keeps the {@link LockedRow}s of one run, and reads their attributes. A row is numbered by the place of its query. */
-public final class Rows {
+public final class LockedRowStore {
     private final RowTracker run;
     private final Map<Integer, RowSource> sources = new HashMap<>();
 
-    Rows(RowTracker run) {
+    LockedRowStore(RowTracker run) {
         this.run = run;
     }
 
@@ -39,10 +39,11 @@ public final class Rows {
     }
 
     /** Starts a row. The one that its place has locked before is complete. */
-    State lock(int row, RowSource source, ConnectionId connection, List<Tracked> key, LockedRow known, State before) {
+    State lock(
+            int row, RowSource source, ConnectionId connection, List<TrackedValue> key, LockedRow known, State before) {
         before.row(row).ifPresent(previous -> written(row, previous));
         sources.put(row, source);
-        State state = ClaimedRows.renewed(row, before)
+        State state = ReturnedRowsCheck.renewed(row, before)
                 .replacing(
                         value -> value.object() instanceof RowValue.OfRow old && old.row() == row,
                         value -> value.holding(null));
@@ -72,14 +73,14 @@ public final class Rows {
                         .noneMatch(source(row).mapping()::isHeld);
     }
 
-    List<Tracked> key(int row, State state) {
+    List<TrackedValue> key(int row, State state) {
         return IntStream.range(0, source(row).keys())
                 .mapToObj(i -> state.get(keySlot(row, i)))
                 .toList();
     }
 
     /** Returns the locked rows of a table that have a key. Each read of it must give the same value. */
-    public Stream<Integer> withKey(TableName table, List<Tracked> key, ConnectionId connection, State state) {
+    public Stream<Integer> withKey(TableName table, List<TrackedValue> key, ConnectionId connection, State state) {
         boolean isStable = !key.isEmpty()
                 && key.stream()
                         .allMatch(each -> each.identity()
@@ -95,7 +96,7 @@ public final class Rows {
     }
 
     /** Adds what is known about a field, or the result of a getter, if its owner is a row. */
-    public State.Result read(Frame frame, Expression access, Tracked owner, State.Result result) {
+    public State.Result read(Frame frame, Expression access, TrackedValue owner, State.Result result) {
         if (owner.object() == null || !areInUse()) {
             return result;
         } else if (owner.object() instanceof RowValue.Others) {
@@ -128,10 +129,10 @@ public final class Rows {
                 : result;
     }
 
-    public Tracked column(int row, String attribute, State.Result result) {
+    public TrackedValue column(int row, String attribute, State.Result result) {
         State state = result.state();
         int inKey = source(row).mapping().inKey(attribute);
-        Tracked value = (inKey < 0 ? result.value() : ClaimedRows.keyOf(row, result.value()))
+        TrackedValue value = (inKey < 0 ? result.value() : ReturnedRowsCheck.keyOf(row, result.value()))
                 .holding(new RowValue.Column(row, attribute, true, 0));
         if (inKey >= 0 && inKey < source(row).keys()) {
             return value.named(key(row, state).get(inKey).identity());
@@ -145,7 +146,7 @@ public final class Rows {
     }
 
     /** Whether a callee may test or change a row through this value. */
-    public boolean matters(Tracked value) {
+    public boolean matters(TrackedValue value) {
         if (value.object() instanceof RowValue.Column column) {
             RowSource source = source(column.row());
             return source.isCurrent()
@@ -155,8 +156,8 @@ public final class Rows {
         return value.object() instanceof RowValue.OfRow own && source(own.row()).isCurrent();
     }
 
-    private static List<Optional<Identity>> names(List<Tracked> values) {
-        return values.stream().map(Tracked::identity).toList();
+    private static List<Optional<Identity>> names(List<TrackedValue> values) {
+        return values.stream().map(TrackedValue::identity).toList();
     }
 
     /** In a slot, a key loses its name and its claim like any other value. */

@@ -1,4 +1,4 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  * Records what the code of a call overwrites outside the states, such as the place of the latest load. A call whose
  * outcome is reused repeats the last change of each thing, and so leaves the same traces as one that is interpreted.
  */
-public final class Traces {
+public final class OverwriteLog {
     private Map<Object, Runnable> changes = new HashMap<>();
 
     /** Makes a change, which replaces the earlier ones of the same subject. */

@@ -1,15 +1,15 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.Closure;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.rule.check.ClaimNames;
-import dev.fencing.rule.check.RowRead;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.TrackedClosure;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.EmptyRows;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.sqlrules.check.ClaimNames;
+import dev.fencing.sqlrules.check.RowRead;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -55,7 +55,7 @@ public final class ReadColumns {
     /** Returns the label from which each attribute is read. */
     private static Map<String, String> attributes(
             TransactionModel model, Invocation call, RowRead read, Set<String> labels) {
-        Optional<Closure> mapper = call.closures().findFirst();
+        Optional<TrackedClosure> mapper = call.closures().findFirst();
         if (mapper.isPresent()) {
             return ofMapper(model, mapper.get());
         } else if (EmptyRows.rowsOf(call.name(), true) == EmptyRows.Rows.CURSOR) {
@@ -84,7 +84,7 @@ public final class ReadColumns {
         return found;
     }
 
-    private static Map<String, String> ofMapper(TransactionModel model, Closure mapper) {
+    private static Map<String, String> ofMapper(TransactionModel model, TrackedClosure mapper) {
         TypedBody body = mapper.definedIn().body();
         Map<String, String> found = new HashMap<>();
         if (mapper.code() instanceof Expression.Lambda lambda

@@ -1,20 +1,20 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.state.ClaimId;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.dataflow.EpochObjects;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.state.ClaimId;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.evaluation.EpochObjects;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.resolve.TypeScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,45 +33,45 @@ import java.util.stream.Stream;
  * <p>Every later check trusts the result of a claim method. So each value carries the rows and epochs from which it was
  * made, and each return compares them with what its path has stored. A result that cannot be traced is reported.
  */
-public record ClaimedRows(RowTracker run, EntityListener listener) {
+public record ReturnedRowsCheck(RowTracker run, EntityListener listener) {
     /** The value is computed from a row. */
-    private record FromRow(int row) implements Tracked.Label {}
+    private record FromRow(int row) implements TrackedValue.Label {}
 
     /** The value is computed from only the key of a row, and no claim's object has been made of it. */
-    private record BareKey(int row) implements Tracked.Label {}
+    private record BareKey(int row) implements TrackedValue.Label {}
 
-    /** The value has an object in it that was made with this epoch; see {@link Mark.Claimed}. */
-    private record WithEpoch(Object epoch) implements Tracked.Label {}
+    /** The value has an object in it that was made with this epoch; see {@link PathMark.Claimed}. */
+    private record WithEpoch(Object epoch) implements TrackedValue.Label {}
 
-    private record Faulty(Gap gap) implements Tracked.Label {}
+    private record Faulty(Gap gap) implements TrackedValue.Label {}
 
     /** The key of a row that has been left without a claim. No row has this number. */
     private static final BareKey UNCLAIMED_KEY = new BareKey(-1);
 
-    static Tracked of(int row, Tracked value) {
-        return value.without(Tracked.Taint.CANDIDATE).tainted(Set.of(new FromRow(row)));
+    static TrackedValue of(int row, TrackedValue value) {
+        return value.without(TrackedValue.Taint.CANDIDATE).tainted(Set.of(new FromRow(row)));
     }
 
-    static Tracked keyOf(int row, Tracked value) {
+    static TrackedValue keyOf(int row, TrackedValue value) {
         return relabel(value, new FromRow(row), new BareKey(row));
     }
 
-    private static Tracked relabel(Tracked value, Tracked.Label from, Tracked.Label to) {
+    private static TrackedValue relabel(TrackedValue value, TrackedValue.Label from, TrackedValue.Label to) {
         return value.has(from) ? value.without(from).tainted(Set.of(to)) : value;
     }
 
     /** Judges the values of a row before its place locks the next one. */
     static State renewed(int row, State state) {
         BareKey key = new BareKey(row);
-        Tracked.Label judged = claimed(row, state).isPresent() ? new FromRow(row) : UNCLAIMED_KEY;
+        TrackedValue.Label judged = claimed(row, state).isPresent() ? new FromRow(row) : UNCLAIMED_KEY;
         return state.replacing(value -> value.has(key), value -> relabel(value, key, judged))
                 .replacing(value -> value.has(new FromRow(row)), value -> {
-                    Tracked rest = value.without(new FromRow(row));
+                    TrackedValue rest = value.without(new FromRow(row));
                     return claimed(row, state)
                             .map(each -> rest.without(new WithEpoch(each.epoch())))
                             .orElseGet(() -> rest.tainted(Set.of(new Faulty(Gap.NOT_CLAIMED))));
                 })
-                .unmarked(mark -> mark instanceof Mark.Claimed claimed && claimed.row() == row);
+                .unmarked(mark -> mark instanceof PathMark.Claimed claimed && claimed.row() == row);
     }
 
     /** Returns the epoch with which a row is claimed. It is not if it has been given a status that ends the job. */
@@ -89,16 +89,16 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
     }
 
     State changed(int row, State before) {
-        State state = before.unmarked(mark -> mark instanceof Mark.Claimed claimed && claimed.row() == row);
+        State state = before.unmarked(mark -> mark instanceof PathMark.Claimed claimed && claimed.row() == row);
         return state.row(row)
                 .filter(each -> each.has(LockedRow.Flag.IN_CLAIM_METHOD))
                 .flatMap(each -> newEpoch(run.rows.source(row).mapping(), each))
-                .map(each -> state.marked(new Mark.Claimed(row, each)))
+                .map(each -> state.marked(new PathMark.Claimed(row, each)))
                 .orElse(state);
     }
 
     /** Notes with which epoch a constructor makes a claim's object. */
-    public Tracked constructed(Invocation call, String type, Tracked object) {
+    public TrackedValue constructed(Invocation call, String type, TrackedValue object) {
         if (!run.rows.areInUse()
                 || call.arguments().stream().anyMatch(each -> each.object() instanceof RowValue.Others)) {
             return object;
@@ -107,26 +107,28 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
         if (epochs.isEmpty()) {
             return object;
         }
-        Tracked.Label label = run.model.keyFields().filledBy(call.body(), call.call(), type).entrySet().stream()
+        TrackedValue.Label label = run.model.keyFields().filledBy(call.body(), call.call(), type).entrySet().stream()
                 .filter(each -> epochs.contains(each.getValue().field().name())
                         && each.getKey() < call.arguments().size())
                 .findFirst()
-                .<Tracked.Label>map(
+                .<TrackedValue.Label>map(
                         each -> new WithEpoch(epochIn(call.arguments().get(each.getKey()))))
                 .orElse(new Faulty(Gap.RETURNS_OTHER_EPOCH));
         // With an epoch beside it, a key is a job that somebody may work on.
-        Tracked claim = object;
-        for (Tracked.Label each : object.taints()) {
+        TrackedValue claim = object;
+        for (TrackedValue.Label each : object.taints()) {
             if (each instanceof BareKey key) {
                 claim = relabel(claim, key, new FromRow(key.row()));
             }
         }
-        return claim.without(Tracked.Taint.CANDIDATE).tainted(Set.of(label));
+        return claim.without(TrackedValue.Taint.CANDIDATE).tainted(Set.of(label));
     }
 
     /** Checks the results of a method, if it is a claim method that has claimed a locked row. */
     public List<State.Result> returned(Member method, List<State.Result> results) {
-        if (results.stream().flatMap(each -> each.state().marks().stream()).noneMatch(Mark.Claimed.class::isInstance)
+        if (results.stream()
+                        .flatMap(each -> each.state().marks().stream())
+                        .noneMatch(PathMark.Claimed.class::isInstance)
                 || !run.model.claims(method)) {
             return results;
         }
@@ -144,19 +146,20 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                 .or(() -> isTraced || isAssumed(method) ? Optional.empty() : Optional.of(Gap.RETURNS_OTHER_EPOCH))
                 .ifPresent(listener::failClaim);
         return results.stream()
-                .map(each ->
-                        each.state().unmarked(Mark.Claimed.class::isInstance).giving(each.value()))
+                .map(each -> each.state()
+                        .unmarked(PathMark.Claimed.class::isInstance)
+                        .giving(each.value()))
                 .toList();
     }
 
     private Optional<Gap> fault(Member method, StaticType type, State.Result result) {
-        Tracked value = result.value();
+        TrackedValue value = result.value();
         State state = result.state();
         if (method.method().isVoid() || value.object() instanceof RowValue.Others || meansNoClaim(value.constant())) {
             return Optional.empty();
         }
         Set<Object> stored = state.marks().stream()
-                .flatMap(each -> each instanceof Mark.Claimed claimed ? Stream.of(claimed.epoch()) : Stream.empty())
+                .flatMap(each -> each instanceof PathMark.Claimed claimed ? Stream.of(claimed.epoch()) : Stream.empty())
                 .collect(Collectors.toSet());
         List<Object> epochs = value.taints().stream()
                 .flatMap(each -> each instanceof WithEpoch with ? Stream.of(with.epoch()) : Stream.empty())
@@ -171,7 +174,7 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
             return value.constant().isBoolean() || stored.contains(epochIn(value))
                     ? Optional.empty()
                     : Optional.of(Gap.RETURNS_OTHER_EPOCH);
-        } else if (value.has(Tracked.Taint.CANDIDATE)
+        } else if (value.has(TrackedValue.Taint.CANDIDATE)
                 || value.has(new Faulty(Gap.NOT_CLAIMED))
                 || rows.stream().anyMatch(row -> claimed(row, state).isEmpty())) {
             return Optional.of(Gap.NOT_CLAIMED);
@@ -200,20 +203,21 @@ public record ClaimedRows(RowTracker run, EntityListener listener) {
                 "the result has the epoch or ticket that the method has stored, and none if it has claimed nothing");
     }
 
-    private static Optional<Mark.Claimed> claimed(int row, State state) {
+    private static Optional<PathMark.Claimed> claimed(int row, State state) {
         return state.marks().stream()
-                .flatMap(each -> each instanceof Mark.Claimed claimed && claimed.row() == row
+                .flatMap(each -> each instanceof PathMark.Claimed claimed && claimed.row() == row
                         ? Stream.of(claimed)
                         : Stream.empty())
                 .findFirst();
     }
 
-    private static Object epochIn(Tracked value) {
+    private static Object epochIn(TrackedValue value) {
         return value.object() instanceof RowValue.Column column && column.isAsRead() ? column : value.identity();
     }
 
-    private static boolean meansNoClaim(Constant result) {
-        return Set.of(Constant.NULL, Constant.NO_ROWS, Constant.FALSE).contains(result)
+    private static boolean meansNoClaim(TrackedConstant result) {
+        return Set.of(TrackedConstant.NULL, TrackedConstant.NO_ROWS, TrackedConstant.FALSE)
+                        .contains(result)
                 || (result.isNumber() && result.number() <= 0);
     }
 }

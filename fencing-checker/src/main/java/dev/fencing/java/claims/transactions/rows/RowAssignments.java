@@ -1,30 +1,30 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.Site;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.execution.SharedTickets;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.PlainCalls;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.FreshValues;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.Site;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.jobs.execution.SharedTickets;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.PlainCalls;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.types.FreshValues;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,14 +44,14 @@ import java.util.stream.Stream;
  * issued twice. A value that is not known becomes a bind parameter. Code that may change the entity unseen spoils the
  * row, after which no test of it counts.
  */
-public record RowChanges(RowTracker run) {
+public record RowAssignments(RowTracker run) {
 
     /**
      * Assigns a field. {@code target} is its object, or its previous value. There is one state for each status that the
      * value may be.
      */
     public List<State> store(
-            Frame frame, Expression change, KnownField field, Tracked target, Tracked value, State before) {
+            Frame frame, Expression change, KnownField field, TrackedValue target, TrackedValue value, State before) {
         if (!run.followsRows) {
             return List.of(before);
         }
@@ -91,7 +91,7 @@ public record RowChanges(RowTracker run) {
                     .orElse(state));
         }
         return (value.object() instanceof RowValue.OneOf choice
-                        ? choice.constants().stream().sorted(Comparator.comparing(Constant::name))
+                        ? choice.constants().stream().sorted(Comparator.comparing(TrackedConstant::name))
                         : Stream.of(value.constant()))
                 .map(each -> stored(
                         row,
@@ -102,7 +102,7 @@ public record RowChanges(RowTracker run) {
                 .toList();
     }
 
-    private State epoch(Position at, int row, String attribute, Tracked value, State state) {
+    private State epoch(Position at, int row, String attribute, TrackedValue value, State state) {
         RowSource source = run.rows.source(row);
         // A second store is refused, so that a loop gives no endless series of values.
         boolean isFirstStore =
@@ -115,7 +115,7 @@ public record RowChanges(RowTracker run) {
                     row,
                     attribute,
                     source.alias() + "." + source.table().epochColumn() + " + " + column.added(),
-                    Tracked.UNKNOWN.holding(column),
+                    TrackedValue.UNKNOWN.holding(column),
                     state);
         }
         return stored(
@@ -129,9 +129,9 @@ public record RowChanges(RowTracker run) {
     }
 
     private State ticket(
-            Frame frame, Expression change, Position at, int row, String attribute, Tracked value, State state) {
-        if (value.constant().equals(Constant.NULL)) {
-            return stored(row, attribute, "NULL", changedValue(row, attribute).is(Constant.NULL), state);
+            Frame frame, Expression change, Position at, int row, String attribute, TrackedValue value, State state) {
+        if (value.constant().equals(TrackedConstant.NULL)) {
+            return stored(row, attribute, "NULL", changedValue(row, attribute).is(TrackedConstant.NULL), state);
         }
         Optional<String> why = writtenValue(frame, change)
                 .filter(any -> run.rows.source(row).isCurrent())
@@ -188,11 +188,11 @@ public record RowChanges(RowTracker run) {
         return value;
     }
 
-    private static Tracked changedValue(int row, String attribute) {
-        return Tracked.UNKNOWN.holding(new RowValue.Column(row, attribute, false, 0));
+    private static TrackedValue changedValue(int row, String attribute) {
+        return TrackedValue.UNKNOWN.holding(new RowValue.Column(row, attribute, false, 0));
     }
 
-    private State stored(int row, String attribute, String sql, Tracked value, State before) {
+    private State stored(int row, String attribute, String sql, TrackedValue value, State before) {
         State state = before.withRow(
                 row,
                 each -> each.without(fact -> fact instanceof LockedRow.Stored old
@@ -205,7 +205,7 @@ public record RowChanges(RowTracker run) {
      * Returns the result of a statement that saves or deletes locked entities. Saving a managed entity adds nothing to
      * its changes.
      */
-    Optional<State.Result> savedOrDeleted(Sent statement, State.Result result) {
+    Optional<State.Result> savedOrDeleted(StatementInRun statement, State.Result result) {
         Invocation call = statement.call();
 
         boolean deletes = ManagedEntities.deletes(call.name());
@@ -213,7 +213,7 @@ public record RowChanges(RowTracker run) {
             run.stores.ifPresent(each -> each.fail(call.sites(), run.queries.doubt()));
             return Optional.empty();
         }
-        Tracked job = call.arguments().get(0);
+        TrackedValue job = call.arguments().get(0);
         State state =
                 run.stores.map(each -> each.saved(call, job, result.state())).orElse(result.state());
         if (job.object() instanceof RowValue.OfRow own && state.row(own.row()).isPresent()) {
@@ -226,7 +226,7 @@ public record RowChanges(RowTracker run) {
         return Optional.of(state.giving(deletes ? result.value() : job));
     }
 
-    private boolean savesOrDeletesRow(Sent statement) {
+    private boolean savesOrDeletesRow(StatementInRun statement) {
         Invocation call = statement.call();
         if (call.arguments().size() != 1 || !RowValue.isEntity(call.arguments().get(0))) {
             return false;
@@ -251,7 +251,7 @@ public record RowChanges(RowTracker run) {
             return before;
         }
         boolean isUsed = body.syntax().isUsed(call.call());
-        List<Tracked> changed = new ArrayList<>(onlyReads(call, isUsed) ? List.of() : call.arguments());
+        List<TrackedValue> changed = new ArrayList<>(onlyReads(call, isUsed) ? List.of() : call.arguments());
         call.positions()
                 .filter(i -> !isUsed
                         && body.type(call.call().arguments().get(i)).isContainer()
@@ -264,7 +264,7 @@ public record RowChanges(RowTracker run) {
             changed.add(call.receiver());
         }
         State state = run.tests.usedOtherwise(call.operands(), before);
-        for (Tracked each : changed) {
+        for (TrackedValue each : changed) {
             if (RowValue.isEntity(each) && each.object() instanceof RowValue.OfRow own && !isAssumedUnchanged(call)) {
                 state = state.withRow(own.row(), row -> row.spoiled(GapKind.HANDED_OVER.of(call.position())));
             }

@@ -1,8 +1,8 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.claimcheck.FlawListener;
-import dev.fencing.code.commit.claimcheck.GapListener;
-import dev.fencing.code.commit.claimcheck.MissListener;
+import dev.fencing.java.claims.transactions.claimcheck.FlawListener;
+import dev.fencing.java.claims.transactions.claimcheck.GapListener;
+import dev.fencing.java.claims.transactions.claimcheck.MissListener;
 import java.util.Optional;
 
 /** Those hooks of a question that the code for locked rows calls. */

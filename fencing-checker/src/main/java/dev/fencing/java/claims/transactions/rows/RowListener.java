@@ -1,9 +1,9 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 import java.util.List;
 
 /** A question about locked rows. Its run follows them even if it leads to no claim check in Java. */
@@ -16,8 +16,8 @@ public interface RowListener {
     void assigned(KnownField field);
 
     /** Notes the key by which a row is locked. */
-    default void locked(List<Tracked> key) {}
+    default void locked(List<TrackedValue> key) {}
 
     /** Notes a statement, which may select one of the locked rows. */
-    default void sent(Sent statement, Rows rows, State state) {}
+    default void sent(StatementInRun statement, LockedRowStore rows, State state) {}
 }

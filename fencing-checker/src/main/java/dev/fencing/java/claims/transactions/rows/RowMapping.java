@@ -1,17 +1,17 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.program.TransactionModel;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.tree.Annotation;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.rule.check.ClaimNames;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Annotation;
+import dev.fencing.java.syntax.tree.Field;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sqlrules.check.ClaimNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,15 +84,15 @@ public record RowMapping(
     }
 
     /** Returns what the database has for a constant. A converter may store anything. */
-    Optional<String> literal(String attribute, Constant value) {
+    Optional<String> literal(String attribute, TrackedConstant value) {
         Optional<Attribute> mapped = mapped(attribute);
-        if (!value.equals(Constant.NULL)
+        if (!value.equals(TrackedConstant.NULL)
                 && mapped.flatMap(each -> each.annotation("Convert")).isPresent()) {
             return Optional.empty();
-        } else if (value.kind() != Constant.Kind.ENUM) {
+        } else if (value.kind() != TrackedConstant.Kind.ENUM) {
             return value.asSql();
         }
-        Optional<String> name = Constant.ofText(value.name()).asSql();
+        Optional<String> name = TrackedConstant.ofText(value.name()).asSql();
         // Spring Data JDBC, which tracks no entity, stores the name.
         if (entity.isEmpty() || !entity.get().tracked()) {
             return name;
@@ -108,7 +108,7 @@ public record RowMapping(
     }
 
     /** The same for the status, whichever attribute has it. */
-    Optional<String> statusLiteral(Constant value) {
+    Optional<String> statusLiteral(TrackedConstant value) {
         return literal(
                 columns.keySet().stream().filter(this::isStatus).findFirst().orElse(""), value);
     }

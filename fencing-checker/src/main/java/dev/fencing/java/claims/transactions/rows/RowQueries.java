@@ -1,28 +1,28 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.claimcheck.Sent;
-import dev.fencing.code.commit.program.ClaimTypes;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.Mark;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.commit.state.Transaction;
-import dev.fencing.code.commit.statements.ExecutedSql;
-import dev.fencing.code.entity.LateLocks;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.rule.check.RowRead;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.RowLock;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.claimcheck.StatementInRun;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.PathMark;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.claims.transactions.state.Transaction;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql;
+import dev.fencing.java.flow.evaluation.ClaimTypes;
+import dev.fencing.java.jobs.entities.LateLocks;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.RowLock;
+import dev.fencing.sqlrules.check.RowRead;
+import dev.fencing.sqlrules.check.StatementRole;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class RowQueries {
     }
 
     /** Returns the results of a statement. It {@code isChecked} if it is a claim check that has found its row. */
-    public List<State.Result> answered(Sent statement, boolean isChecked, State.Result plain) {
+    public List<State.Result> answered(StatementInRun statement, boolean isChecked, State.Result plain) {
         if (!run.followsRows) {
             return List.of(plain);
         }
@@ -101,7 +101,7 @@ public final class RowQueries {
                 .orElseGet(() -> List.of(unlocked(statement, read, result)));
     }
 
-    private Optional<Gap> flaw(Sent statement, RowRead read, State state) {
+    private Optional<Gap> flaw(StatementInRun statement, RowRead read, State state) {
         Position at = statement.call().position();
         Optional<Transaction> transaction = state.on(statement.connection());
         if (read.flaw().isPresent()) {
@@ -119,7 +119,7 @@ public final class RowQueries {
                 : Optional.empty();
     }
 
-    private State.Result unlocked(Sent statement, Optional<RowRead> read, State.Result result) {
+    private State.Result unlocked(StatementInRun statement, Optional<RowRead> read, State.Result result) {
         Invocation call = statement.call();
         boolean isJob = run.model.sql().jobTableOf(call.type().content().name()).isPresent();
         boolean isCheck =
@@ -136,13 +136,13 @@ public final class RowQueries {
                 .add(
                         call.frame(),
                         call.span(),
-                        isJob && !isCheck ? Mark.Loaded.How.ITSELF : Mark.Loaded.How.POSSIBLY,
+                        isJob && !isCheck ? PathMark.Loaded.How.ITSELF : PathMark.Loaded.How.POSSIBLY,
                         result.state())
                 .giving(result.value());
     }
 
-    private State.Result checked(Sent statement, StatementRole.Check check, State.Result result) {
-        List<Tracked> key = statement.values(
+    private State.Result checked(StatementInRun statement, StatementRole.Check check, State.Result result) {
+        List<TrackedValue> key = statement.values(
                 statement.texts().get(0),
                 check.table().keyColumns().stream()
                         .filter(check.key()::containsKey)
@@ -159,7 +159,12 @@ public final class RowQueries {
     }
 
     private State.Result held(
-            Sent statement, ClaimTable table, List<Tracked> key, RowLock lock, boolean isWhole, State.Result result) {
+            StatementInRun statement,
+            ClaimTable table,
+            List<TrackedValue> key,
+            RowLock lock,
+            boolean isWhole,
+            State.Result result) {
         RowMapping mapping = entityOf(statement, table)
                 .filter(any -> isWhole)
                 .orElseGet(() -> new RowMapping(run.model.module(), table, false, Map.of(), Optional.empty()));
@@ -172,10 +177,10 @@ public final class RowQueries {
     }
 
     /** A load by the key of a locked entity gives that entity. After a claim check, it gives that of the held row. */
-    private Optional<State.Result> loadedAgain(Sent statement, Optional<RowRead> read, State.Result result) {
+    private Optional<State.Result> loadedAgain(StatementInRun statement, Optional<RowRead> read, State.Result result) {
         Invocation call = statement.call();
         State state = result.state();
-        List<Tracked> key = statement.texts().isEmpty() && ManagedEntities.findsById(call.name())
+        List<TrackedValue> key = statement.texts().isEmpty() && ManagedEntities.findsById(call.name())
                 ? call.arguments().stream()
                         .skip(call.arguments().size() > 1 ? 1 : 0)
                         .limit(1)
@@ -205,7 +210,7 @@ public final class RowQueries {
                         each -> held(statement, run.rows.source(rows.get(0)).table(), key, each, true, result)));
     }
 
-    private List<State.Result> locked(Sent statement, RowRead read, State.Result result) {
+    private List<State.Result> locked(StatementInRun statement, RowRead read, State.Result result) {
         Invocation call = statement.call();
         Optional<RowMapping> entity = entityOf(statement, read.table())
                 .filter(any -> read.returnsWholeRow() && run.model.jobLoads().isOfJpa(call.body(), call.call()));
@@ -238,11 +243,11 @@ public final class RowQueries {
         }
         return List.of(
                 found.with(found.value().holding(new RowValue.Batch(row))),
-                result.with(result.value().without(Tracked.Taint.CANDIDATE).holding(new RowValue.Others())));
+                result.with(result.value().without(TrackedValue.Taint.CANDIDATE).holding(new RowValue.Others())));
     }
 
     private State.Result start(
-            Sent statement, RowSource source, List<Tracked> key, LockedRow first, State.Result result) {
+            StatementInRun statement, RowSource source, List<TrackedValue> key, LockedRow first, State.Result result) {
         Invocation call = statement.call();
         LockedRow known =
                 source.isManaged() && new LateLocks(run.model.graph()).mayLoadReadOnly(call.body(), call.call())
@@ -274,16 +279,16 @@ public final class RowQueries {
                 : Optional.empty();
     }
 
-    private int number(Sent statement, RowSource source) {
+    private int number(StatementInRun statement, RowSource source) {
         return run.stack.place(
                 statement.call().frame(), statement.call().span(), List.of(source.condition(), source.isCurrent()));
     }
 
-    private Tracked valueOf(int row, Tracked value) {
-        return (run.stores.isPresent() ? ClaimedRows.of(row, value) : value).holding(new RowValue.Whole(row));
+    private TrackedValue valueOf(int row, TrackedValue value) {
+        return (run.stores.isPresent() ? ReturnedRowsCheck.of(row, value) : value).holding(new RowValue.Whole(row));
     }
 
-    private Optional<RowMapping> entityOf(Sent statement, ClaimTable table) {
+    private Optional<RowMapping> entityOf(StatementInRun statement, ClaimTable table) {
         Entities entities = Entities.of(run.model.module());
         return Stream.concat(entities.of(statement.call().type().content().name()).stream(), entities.all().stream())
                 .filter(each -> run.model
@@ -309,16 +314,16 @@ public final class RowQueries {
                         "the job that is locked here is saved after its last change, with all of its columns");
     }
 
-    private static String condition(RowRead read, RowMapping mapping, List<Tracked> values) {
+    private static String condition(RowRead read, RowMapping mapping, List<TrackedValue> values) {
         StringBuilder text = new StringBuilder(read.condition().get(0));
         for (int i = 0; i < values.size(); i++) {
-            Tracked value = values.get(i);
-            List<Constant> constants =
+            TrackedValue value = values.get(i);
+            List<TrackedConstant> constants =
                     value.object() instanceof RowValue.AllOf all ? all.constants() : List.of(value.constant());
             // A native query binds an enum in its own way, and a derived one turns null into IS NULL.
             List<String> literals = constants.stream()
-                    .filter(each ->
-                            !each.equals(Constant.NULL) && (each.kind() != Constant.Kind.ENUM || mapping.namesEntity()))
+                    .filter(each -> !each.equals(TrackedConstant.NULL)
+                            && (each.kind() != TrackedConstant.Kind.ENUM || mapping.namesEntity()))
                     .flatMap(each -> mapping.statusLiteral(each).stream())
                     .toList();
             String sql = literals.size() == constants.size() ? String.join(", ", literals) : ":p" + (i + 1);

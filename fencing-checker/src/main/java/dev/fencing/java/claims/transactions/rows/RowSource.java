@@ -1,9 +1,9 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.table.ClaimTable;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.sql.tables.ClaimTable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

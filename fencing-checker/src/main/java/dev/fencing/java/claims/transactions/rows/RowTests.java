@@ -1,18 +1,18 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.GapKind;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.state.Constant;
-import dev.fencing.code.commit.state.Frame;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.KnownValues;
-import dev.fencing.code.commit.state.LockedRow;
-import dev.fencing.code.commit.state.RowValue;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.claims.transactions.GapKind;
+import dev.fencing.java.claims.transactions.state.Frame;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.KnownValues;
+import dev.fencing.java.claims.transactions.state.LockedRow;
+import dev.fencing.java.claims.transactions.state.RowValue;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedConstant;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public record RowTests(RowTracker run) {
 
     /** Evaluates an operator, if it tests a row. */
     public Optional<List<State.Result>> operation(
-            Frame frame, Expression.Operation test, List<Tracked> values, State state) {
+            Frame frame, Expression.Operation test, List<TrackedValue> values, State state) {
         if (values.size() != 2 || !run.rows.areInUse()) {
             return Optional.empty();
         }
@@ -59,7 +59,7 @@ public record RowTests(RowTracker run) {
     /** The same for a method of the JDK. */
     public Optional<List<State.Result>> call(Invocation call, State state) {
         boolean isStatic = call.owner().equals("java.util.Objects");
-        List<Tracked> values = isStatic ? call.arguments() : call.operands();
+        List<TrackedValue> values = isStatic ? call.arguments() : call.operands();
         if (values.size() != 2
                 || call.arguments().size() != call.call().arguments().size()) {
             return Optional.empty();
@@ -92,14 +92,14 @@ public record RowTests(RowTracker run) {
         if (!(selected.value().object() instanceof RowValue.Column)) {
             return List.of(selected.state());
         }
-        List<Constant> constants = labels.stream()
+        List<TrackedConstant> constants = labels.stream()
                 .map(label -> {
-                    Constant constant = KnownValues.of(frame.body(), label);
+                    TrackedConstant constant = KnownValues.of(frame.body(), label);
                     return !constant.isKnown()
                                     && label instanceof Expression.Name
                                     && frame.body().types().field(label).isEmpty()
                                     && frame.syntax().variable(label).isEmpty()
-                            ? Constant.ofEnum(Trees.nameOf(label))
+                            ? TrackedConstant.ofEnum(Trees.nameOf(label))
                             : constant;
                 })
                 .toList();
@@ -109,9 +109,9 @@ public record RowTests(RowTracker run) {
     }
 
     /** Notes that code which is not understood may test the status among some values. */
-    public State usedOtherwise(List<Tracked> values, State before) {
+    public State usedOtherwise(List<TrackedValue> values, State before) {
         State state = before;
-        for (Tracked value : values) {
+        for (TrackedValue value : values) {
             if (run.stores.isPresent()
                     && value.object() instanceof RowValue.Column column
                     && column.isAsRead()
@@ -129,22 +129,22 @@ public record RowTests(RowTracker run) {
             Expression test,
             Equality equality,
             List<Expression> operands,
-            List<Tracked> values,
+            List<TrackedValue> values,
             State state) {
         int own = values.get(0).object() instanceof RowValue.Column ? 0 : 1;
-        Tracked other = values.get(1 - own);
+        TrackedValue other = values.get(1 - own);
         if (!(values.get(own).object() instanceof RowValue.Column column)
                 || !column.isUnchanged()
                 || !run.rows.source(column.row()).isCurrent()) {
             return Optional.empty();
-        } else if (other.constant().equals(Constant.NULL)) {
+        } else if (other.constant().equals(TrackedConstant.NULL)) {
             return tested(values.get(own), state).flatMap(any -> isNull(frame, test, column, state));
         }
         List<String> types =
                 operands.stream().map(each -> frame.body().type(each).name()).toList();
         boolean hasPrimitive = types.stream().anyMatch(Set.of("long", "int", "short", "byte", "boolean")::contains);
         boolean isByValue = equality == Equality.IDENTITY
-                ? hasPrimitive || other.constant().kind() == Constant.Kind.ENUM
+                ? hasPrimitive || other.constant().kind() == TrackedConstant.Kind.ENUM
                 : frame.body().type(operands.get(0)).isKnown()
                         && Names.unboxed(types.get(0)).equals(Names.unboxed(types.get(1)));
         if (mapping(column).isEpoch(column.attribute()) && !other.constant().isKnown()) {
@@ -164,7 +164,7 @@ public record RowTests(RowTracker run) {
             return Optional.of(List.of(state.withRow(
                             column.row(),
                             each -> each.spoiled(GapKind.OTHER_EQUALITY.of(new Position(frame.member(), test.span()))))
-                    .giving(Tracked.UNKNOWN)));
+                    .giving(TrackedValue.UNKNOWN)));
         }
         return isByValue ? isAmong(values.get(own), List.of(other.constant()), state) : Optional.empty();
     }
@@ -187,7 +187,7 @@ public record RowTests(RowTracker run) {
                 : Optional.of(either(column, " IS NULL", " IS NOT NULL", state));
     }
 
-    private Optional<List<State.Result>> order(Tracked earlier, Tracked later, State state) {
+    private Optional<List<State.Result>> order(TrackedValue earlier, TrackedValue later, State state) {
         boolean isFirst = earlier.object() instanceof RowValue.Column;
         // Tests against two different times do not exclude each other, so only the first one counts.
         return tested(isFirst ? earlier : later, state)
@@ -213,12 +213,12 @@ public record RowTests(RowTracker run) {
                 .toList();
     }
 
-    private Optional<List<State.Result>> isAmong(Tracked value, List<Constant> constants, State state) {
+    private Optional<List<State.Result>> isAmong(TrackedValue value, List<TrackedConstant> constants, State state) {
         return tested(value, state)
                 .filter(column -> column.added() == 0 && mapping(column).isStatus(column.attribute()))
                 .flatMap(column -> {
                     List<String> literals = constants.stream()
-                            .filter(each -> !each.equals(Constant.NULL))
+                            .filter(each -> !each.equals(TrackedConstant.NULL))
                             .flatMap(each -> mapping(column).literal(column.attribute(), each).stream())
                             .toList();
                     return literals.size() < constants.size()
@@ -253,7 +253,7 @@ public record RowTests(RowTracker run) {
     }
 
     /** Returns the column of a value that is still that of its row. */
-    private Optional<RowValue.Column> tested(Tracked value, State state) {
+    private Optional<RowValue.Column> tested(TrackedValue value, State state) {
         return value.object() instanceof RowValue.Column column
                         && column.isAsRead()
                         && run.rows.source(column.row()).isCurrent()

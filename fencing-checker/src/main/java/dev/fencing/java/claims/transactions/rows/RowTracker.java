@@ -1,9 +1,9 @@
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
-import dev.fencing.code.commit.claimcheck.CallStack;
-import dev.fencing.code.commit.claimcheck.CheckedClaims;
-import dev.fencing.code.commit.claimcheck.ClaimKeys;
-import dev.fencing.code.commit.program.TransactionModel;
+import dev.fencing.java.claims.transactions.claimcheck.CallStack;
+import dev.fencing.java.claims.transactions.claimcheck.CheckedClaims;
+import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
 import java.util.Optional;
 
 /**
@@ -18,12 +18,12 @@ public final class RowTracker {
     final CheckedClaims checks;
     final RowHooks hooks;
     final boolean followsRows;
-    public final Traces traces = new Traces();
-    public final Rows rows = new Rows(this);
+    public final OverwriteLog traces = new OverwriteLog();
+    public final LockedRowStore rows = new LockedRowStore(this);
     public final RowQueries queries = new RowQueries(this);
     public final RowTests tests = new RowTests(this);
     public final EpochComparisons comparisons = new EpochComparisons(this);
-    public final RowChanges changes = new RowChanges(this);
+    public final RowAssignments changes = new RowAssignments(this);
     public final LoadedJobs loaded = new LoadedJobs(this);
     public final Optional<EntityStores> stores;
 

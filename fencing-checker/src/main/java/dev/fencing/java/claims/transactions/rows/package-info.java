@@ -8,10 +8,10 @@
  * }</pre>
  *
  * <p>Both forms do the same, because nobody else can change the row between the lock and the commit. {@code RowQueries}
- * starts a {@code LockedRow}, {@code RowTests} adds its condition, and {@code RowChanges} its assignments.
- * {@code goals.EntityProof} and {@code goals.JavaChecks} hand the result to the rules for SQL.
+ * starts a {@code LockedRow}, {@code RowTests} adds its condition, and {@code RowAssignments} its assignments.
+ * {@code goals.EntityProof} and {@code goals.ClaimChecksInJava} hand the result to the rules for SQL.
  */
 @NullMarked
-package dev.fencing.code.commit.rows;
+package dev.fencing.java.claims.transactions.rows;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 
 /**
  * Tells connections apart by where the code got them. Equal ones, other than {@link #UNKNOWN}, are the same connection.

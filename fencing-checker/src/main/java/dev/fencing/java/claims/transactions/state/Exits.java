@@ -1,5 +1,6 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
+import dev.fencing.java.program.types.ThrownType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,14 @@ public final class Exits {
         THROW
     }
 
-    /** The value of a {@code THROW} holds its {@link Thrown}. */
+    /** The value of a {@code THROW} holds its {@link ThrownType}. */
     public record Exit(Kind kind, String label, State.Result result) {
 
         public State state() {
             return result.state();
         }
 
-        public Thrown thrown() {
+        public ThrownType thrown() {
             return result.value().thrown().orElseThrow();
         }
 
@@ -42,8 +43,8 @@ public final class Exits {
                 (one, other) -> new Exit(one.kind(), one.label(), one.result().join(other.result())));
     }
 
-    public void raise(State state, Thrown thrown) {
-        add(new Exit(Kind.THROW, "", state.giving(Tracked.UNKNOWN.holding(thrown))));
+    public void raise(State state, ThrownType thrown) {
+        add(new Exit(Kind.THROW, "", state.giving(TrackedValue.UNKNOWN.holding(thrown))));
     }
 
     public List<Exit> all() {

@@ -1,13 +1,13 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.scope.LocalVariable;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.LocalVariable;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +29,7 @@ public record Frame(Call call, int context, Scope scope, List<String> checked, E
      * @param callers the calls that have led here, which may have passed SQL
      */
     public record Call(
-            TypedBody body, int id, Tracked self, Optional<Span> root, Set<Site> sites, List<Position> callers) {}
+            TypedBody body, int id, TrackedValue self, Optional<Span> root, Set<Site> sites, List<Position> callers) {}
 
     /**
      * What depends on the callers.

@@ -1,6 +1,6 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;

@@ -1,11 +1,11 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 
 /** A call whose operands have been evaluated. */
 public record Invocation(
-        Frame frame, Expression.Call call, Tracked receiver, List<Tracked> arguments, Set<Site> sites) {
+        Frame frame, Expression.Call call, TrackedValue receiver, List<TrackedValue> arguments, Set<Site> sites) {
 
-    public List<Tracked> operands() {
-        List<Tracked> all = new ArrayList<>(arguments.size() + 1);
+    public List<TrackedValue> operands() {
+        List<TrackedValue> all = new ArrayList<>(arguments.size() + 1);
         all.add(receiver);
         all.addAll(arguments);
         return all;
@@ -51,7 +51,7 @@ public record Invocation(
         return body().targets(call);
     }
 
-    public Stream<Closure> closures() {
+    public Stream<TrackedClosure> closures() {
         return arguments.stream().flatMap(each -> each.closure().stream());
     }
 
@@ -60,7 +60,7 @@ public record Invocation(
         return IntStream.range(0, Math.min(arguments.size(), call.arguments().size()));
     }
 
-    public Invocation in(Frame other, Tracked object) {
+    public Invocation in(Frame other, TrackedValue object) {
         return new Invocation(other, call, object, arguments, sites);
     }
 }

@@ -1,11 +1,11 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.EmptyRows;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Constants;
+import dev.fencing.java.libraries.EmptyRows;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.types.Constants;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.BoundValue;
 import java.util.List;
 import java.util.Optional;
@@ -28,20 +28,22 @@ public final class KnownValues {
     private KnownValues() {}
 
     /** Returns the value of a literal or of a constant's name. */
-    public static Constant of(TypedBody body, Expression code) {
+    public static TrackedConstant of(TypedBody body, Expression code) {
         return Constants.number(body.types(), code)
-                .map(Constant::of)
+                .map(TrackedConstant::of)
                 .or(() -> Constants.of(body.types(), code).map(KnownValues::of))
-                .orElse(Constant.UNKNOWN);
+                .orElse(TrackedConstant.UNKNOWN);
     }
 
-    private static Constant of(BoundValue.Constant value) {
+    private static TrackedConstant of(BoundValue.Constant value) {
         if (!value.enumNames().isEmpty()) {
-            return Constant.ofEnum(value.value());
+            return TrackedConstant.ofEnum(value.value());
         } else if (value.isText()) {
-            return Constant.ofText(value.value());
+            return TrackedConstant.ofText(value.value());
         }
-        return value.value().equals("null") ? Constant.NULL : Constant.of(Boolean.parseBoolean(value.value()));
+        return value.value().equals("null")
+                ? TrackedConstant.NULL
+                : TrackedConstant.of(Boolean.parseBoolean(value.value()));
     }
 
     /** Returns the constants in {@code Set.of(A, B)}, or in a final field with that value. */
@@ -70,59 +72,68 @@ public final class KnownValues {
             return Optional.empty();
         }
         return Optional.of(call.arguments().stream().map(each -> of(body, each)).toList())
-                .filter(all -> all.stream().allMatch(Constant::isKnown))
+                .filter(all -> all.stream().allMatch(TrackedConstant::isKnown))
                 .map(RowValue.AllOf::new);
     }
 
     /** Whether a value is known to select a case. */
-    public static boolean matches(TypedBody body, Tracked value, Expression label) {
+    public static boolean matches(TypedBody body, TrackedValue value, Expression label) {
         return value.constant()
-                .equals(label instanceof Expression.Value ? of(body, label) : Constant.ofEnum(Trees.nameOf(label)));
+                .equals(
+                        label instanceof Expression.Value
+                                ? of(body, label)
+                                : TrackedConstant.ofEnum(Trees.nameOf(label)));
     }
 
-    public static Constant apply(String operator, List<Tracked> operands) {
+    public static TrackedConstant apply(String operator, List<TrackedValue> operands) {
         if (operands.size() == 1) {
-            Constant value = operands.get(0).constant();
-            return operator.equals("!") ? value.not() : Constant.UNKNOWN;
+            TrackedConstant value = operands.get(0).constant();
+            return operator.equals("!") ? value.not() : TrackedConstant.UNKNOWN;
         } else if (operands.size() != 2) {
-            return Constant.UNKNOWN;
+            return TrackedConstant.UNKNOWN;
         }
-        Constant left = operands.get(0).constant();
-        Constant right = operands.get(1).constant();
+        TrackedConstant left = operands.get(0).constant();
+        TrackedConstant right = operands.get(1).constant();
         if (operator.equals("==") || operator.equals("!=")) {
             return operator.equals("==")
                     ? left.isEqualTo(right)
                     : left.isEqualTo(right).not();
         } else if (!left.isNumber() || !right.isNumber()) {
-            return Constant.UNKNOWN;
+            return TrackedConstant.UNKNOWN;
         }
         return Constants.compare(Long.compare(left.number(), right.number()), operator)
-                .map(Constant::of)
-                .orElse(Constant.UNKNOWN);
+                .map(TrackedConstant::of)
+                .orElse(TrackedConstant.UNKNOWN);
     }
 
     /** Returns the result of a library's method that takes no callback, and that changes nothing. */
-    public static Optional<Tracked> call(String owner, String method, Tracked receiver, List<Tracked> arguments) {
-        Tracked first = arguments.isEmpty() ? Tracked.UNKNOWN : arguments.get(0);
-        Tracked computed = Tracked.from(arguments);
+    public static Optional<TrackedValue> call(
+            String owner, String method, TrackedValue receiver, List<TrackedValue> arguments) {
+        TrackedValue first = arguments.isEmpty() ? TrackedValue.UNKNOWN : arguments.get(0);
+        TrackedValue computed = TrackedValue.from(arguments);
         if (method.equals("equals")
                 && !arguments.isEmpty()
                 && arguments.size() == (owner.equals("java.util.Objects") ? 2 : 1)) {
-            Tracked other = arguments.size() == 2 ? arguments.get(1) : receiver;
+            TrackedValue other = arguments.size() == 2 ? arguments.get(1) : receiver;
             // An Integer does not equal a Long of the same value.
-            Constant equal = other.constant().isEqualTo(first.constant());
-            return Optional.of(
-                    computed.is(first.constant().isNumber() && equal.equals(Constant.TRUE) ? Constant.UNKNOWN : equal));
+            TrackedConstant equal = other.constant().isEqualTo(first.constant());
+            return Optional.of(computed.is(
+                    first.constant().isNumber() && equal.equals(TrackedConstant.TRUE)
+                            ? TrackedConstant.UNKNOWN
+                            : equal));
         }
         if (arguments.size() == 1 || (owner.equals("java.util.Objects") && arguments.size() == 2)) {
-            Constant isNull = first.constant().isEqualTo(Constant.NULL);
-            Tracked known = switch (owner + "." + method) {
+            TrackedConstant isNull = first.constant().isEqualTo(TrackedConstant.NULL);
+            TrackedValue known = switch (owner + "." + method) {
                 case "java.util.Objects.isNull" -> computed.is(isNull);
                 case "java.util.Objects.nonNull" -> computed.is(isNull.not());
                 case "java.util.Objects.requireNonNull" -> first;
-                case "java.util.Optional.of" -> first.is(Constant.ROWS);
+                case "java.util.Optional.of" -> first.is(TrackedConstant.ROWS);
                 case "java.util.Optional.ofNullable" ->
-                    first.is(isNull.isKnown() ? Constant.rows(isNull.equals(Constant.FALSE)) : Constant.UNKNOWN);
+                    first.is(
+                            isNull.isKnown()
+                                    ? TrackedConstant.rows(isNull.equals(TrackedConstant.FALSE))
+                                    : TrackedConstant.UNKNOWN);
                 default -> null;
             };
             if (known != null && first.closure().isEmpty()) {
@@ -130,7 +141,7 @@ public final class KnownValues {
             }
         }
         if (owner.equals("java.util.Optional") && method.equals("empty")) {
-            return Optional.of(Tracked.of(Constant.NO_ROWS));
+            return Optional.of(TrackedValue.of(TrackedConstant.NO_ROWS));
         } else if (arguments.isEmpty() && UNBOXING.contains(method)) {
             return Optional.of(receiver);
         } else if (arguments.isEmpty()
@@ -142,23 +153,23 @@ public final class KnownValues {
         return ofRows(method, receiver, first);
     }
 
-    private static Optional<Tracked> ofRows(String method, Tracked rows, Tracked argument) {
-        if (rows.constant().equals(Constant.EMPTY_CURSOR)) {
+    private static Optional<TrackedValue> ofRows(String method, TrackedValue rows, TrackedValue argument) {
+        if (rows.constant().equals(TrackedConstant.EMPTY_CURSOR)) {
             return Set.of("next", "first", "last", "isBeforeFirst").contains(method)
-                    ? Optional.of(Tracked.UNKNOWN.is(Constant.FALSE))
+                    ? Optional.of(TrackedValue.UNKNOWN.is(TrackedConstant.FALSE))
                     : Optional.empty();
         }
-        boolean none = rows.constant().equals(Constant.NO_ROWS);
-        if (!none && !rows.constant().equals(Constant.ROWS)) {
+        boolean none = rows.constant().equals(TrackedConstant.NO_ROWS);
+        if (!none && !rows.constant().equals(TrackedConstant.ROWS)) {
             return Optional.empty();
         } else if (method.equals("hasNext")) {
-            return Optional.of(Tracked.UNKNOWN.is(none ? Constant.FALSE : Constant.UNKNOWN));
+            return Optional.of(TrackedValue.UNKNOWN.is(none ? TrackedConstant.FALSE : TrackedConstant.UNKNOWN));
         }
         return Optional.ofNullable(
                 switch (EmptyRows.answer(method)) {
-                    case TRUE -> Tracked.UNKNOWN.is(Constant.of(none));
-                    case FALSE -> Tracked.UNKNOWN.is(Constant.of(!none));
-                    case ZERO -> Tracked.UNKNOWN.is(none ? Constant.of(0) : Constant.UNKNOWN);
+                    case TRUE -> TrackedValue.UNKNOWN.is(TrackedConstant.of(none));
+                    case FALSE -> TrackedValue.UNKNOWN.is(TrackedConstant.of(!none));
+                    case ZERO -> TrackedValue.UNKNOWN.is(none ? TrackedConstant.of(0) : TrackedConstant.UNKNOWN);
                     case ITS_ARGUMENT -> none && argument.closure().isEmpty() ? argument : null;
                     case EMPTY -> none ? rows : null;
                     case UNKNOWN -> null;
@@ -166,14 +177,15 @@ public final class KnownValues {
     }
 
     /** Splits a path on a test whether a claim has returned nothing. If so, a rollback undoes no claim. */
-    public static Optional<List<State.Result>> testsAbsence(Tracked value, boolean ifAbsent, State state) {
-        boolean isResult = value.has(Tracked.Taint.UNCOMMITTED)
+    public static Optional<List<State.Result>> testsAbsence(TrackedValue value, boolean ifAbsent, State state) {
+        boolean isResult = value.has(TrackedValue.Taint.UNCOMMITTED)
                 && value.exact()
                 && !value.constant().isKnown()
                 && value.identity().filter(each -> each.path().isEmpty()).isPresent();
         return isResult
                 ? Optional.of(List.of(
-                        state.unmarked(Mark.Uncommitted.class::isInstance).giving(ifAbsent), state.giving(!ifAbsent)))
+                        state.unmarked(PathMark.Uncommitted.class::isInstance).giving(ifAbsent),
+                        state.giving(!ifAbsent)))
                 : Optional.empty();
     }
 }

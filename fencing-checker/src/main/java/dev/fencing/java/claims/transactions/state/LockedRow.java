@@ -1,8 +1,8 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.code.commit.Gap;
-import dev.fencing.code.commit.Position;
-import dev.fencing.table.RowLock;
+import dev.fencing.java.claims.transactions.Gap;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.sql.tables.RowLock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -41,7 +41,7 @@ public record LockedRow(Set<Fact> facts, Set<Site> sites, Map<String, String> ot
     public record Held(RowLock lock) implements Fact {}
 
     /** The epoch, status, lease or holder has been assigned. {@code value} is what the code reads there from now on. */
-    public record Stored(String attribute, String sql, Tracked value) implements Fact {}
+    public record Stored(String attribute, String sql, TrackedValue value) implements Fact {}
 
     /** The object may differ from the row. */
     record Stale(Gap why) implements Fact {}

@@ -1,4 +1,4 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
 import java.util.List;
 import java.util.Set;
@@ -40,13 +40,13 @@ public sealed interface RowValue {
     record OfNewObject() implements RowValue {}
 
     /** One of several constants, as a status may be. */
-    record OneOf(Set<Constant> constants) implements RowValue {}
+    record OneOf(Set<TrackedConstant> constants) implements RowValue {}
 
     /** A collection of constants. */
-    record AllOf(List<Constant> constants) implements RowValue {}
+    record AllOf(List<TrackedConstant> constants) implements RowValue {}
 
     /** Whether a value is the object of a row, or a collection of such objects, rather than an attribute. */
-    static boolean isEntity(Tracked value) {
+    static boolean isEntity(TrackedValue value) {
         return value.object() instanceof Whole || value.object() instanceof Batch || value.object() instanceof Others;
     }
 }

@@ -1,7 +1,7 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Span;
 
 /**
  * A statement that a proof is about.

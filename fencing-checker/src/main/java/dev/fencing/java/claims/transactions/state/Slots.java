@@ -1,7 +1,7 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.commit.state.State.Slot;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.transactions.state.State.Slot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -15,24 +15,24 @@ import java.util.stream.Stream;
  *
  * @param observer is told of each way in which code may reach a value that is not in a variable of its own
  */
-public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> observer) {
+public record Slots(Map<Integer, Map<Slot, TrackedValue>> byCall, Consumer<Access> observer) {
 
     /** The use of a field or a mark, or a search of all slots. */
     public interface Access {
-        boolean reaches(Slot slot, Tracked value);
+        boolean reaches(Slot slot, TrackedValue value);
     }
 
-    /** A test or a change of one of the {@link Mark.Missed} marks, which are kept beside the slots. */
-    public record OfMark(Mark mark) implements Access {
+    /** A test or a change of one of the {@link PathMark.Missed} marks, which are kept beside the slots. */
+    public record OfMark(PathMark mark) implements Access {
         @Override
-        public boolean reaches(Slot slot, Tracked value) {
+        public boolean reaches(Slot slot, TrackedValue value) {
             return false;
         }
     }
 
     private record OfField(Slot field) implements Access {
         @Override
-        public boolean reaches(Slot slot, Tracked value) {
+        public boolean reaches(Slot slot, TrackedValue value) {
             return slot.equals(field);
         }
     }
@@ -43,20 +43,20 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> ob
         return new Slots(byCall, other);
     }
 
-    public Tracked getOrDefault(Slot slot, Tracked absent) {
+    public TrackedValue getOrDefault(Slot slot, TrackedValue absent) {
         use(slot);
         return of(slot.call()).getOrDefault(slot, absent);
     }
 
     /** Returns the values of the fields that some accesses use. */
-    public Stream<Tracked> ofFields(Predicate<Access> isMade) {
+    public Stream<TrackedValue> ofFields(Predicate<Access> isMade) {
         return of(Slot.SHARED).entrySet().stream()
                 .filter(each -> isMade.test(new OfField(each.getKey())))
                 .map(Map.Entry::getValue);
     }
 
     /** Returns the values of the application's fields, without the keys of locked rows. */
-    public Stream<Tracked> ofNamedFields() {
+    public Stream<TrackedValue> ofNamedFields() {
         return of(Slot.SHARED).entrySet().stream()
                 .filter(each -> !each.getKey().name().isEmpty())
                 .map(Map.Entry::getValue);
@@ -77,7 +77,7 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> ob
                 .noneMatch(each -> access.reaches(each.getKey(), each.getValue()));
     }
 
-    private Stream<Map.Entry<Slot, Tracked>> missingIn(Slots other) {
+    private Stream<Map.Entry<Slot, TrackedValue>> missingIn(Slots other) {
         return byCall.keySet().stream()
                 .filter(call -> !of(call).equals(other.of(call)))
                 .flatMap(call -> of(call).entrySet().stream())
@@ -89,8 +89,8 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> ob
     public Slots withChanges(Slots before, Slots after) {
         Slots result = this;
         for (int call : ClaimId.union(before.byCall.keySet(), after.byCall.keySet())) {
-            Map<Slot, Tracked> old = before.of(call);
-            Map<Slot, Tracked> now = after.of(call);
+            Map<Slot, TrackedValue> old = before.of(call);
+            Map<Slot, TrackedValue> now = after.of(call);
             if (of(call).equals(old)) {
                 // Paths that share one map are cheap to join.
                 result = result.withCall(call, now);
@@ -108,7 +108,7 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> ob
         return result;
     }
 
-    Slots with(Slot slot, Tracked value) {
+    Slots with(Slot slot, TrackedValue value) {
         use(slot);
         return value.equals(of(slot.call()).get(slot)) ? this : changed(slot.call(), all -> all.put(slot, value));
     }
@@ -119,7 +119,7 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> ob
                 : changed(call, all -> all.keySet().removeIf(isDead));
     }
 
-    Slots replacing(Predicate<Tracked> isAffected, UnaryOperator<Tracked> change) {
+    Slots replacing(Predicate<TrackedValue> isAffected, UnaryOperator<TrackedValue> change) {
         observer.accept((slot, value) -> isAffected.test(value));
         Slots result = this;
         for (int call : byCall.keySet()) {
@@ -142,7 +142,7 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> ob
                         call,
                         all -> other.of(call).forEach((slot, value) -> {
                             if (all.containsKey(slot) || call == Slot.SHARED) {
-                                Tracked own = all.getOrDefault(slot, Tracked.UNKNOWN);
+                                TrackedValue own = all.getOrDefault(slot, TrackedValue.UNKNOWN);
                                 all.put(slot, own.claims().containsAll(value.claims()) ? own : own.join(value));
                             }
                         }));
@@ -155,13 +155,13 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> ob
     Slots join(Slots other) {
         Slots result = this;
         for (int call : ClaimId.union(byCall.keySet(), other.byCall.keySet())) {
-            Map<Slot, Tracked> others = other.of(call);
+            Map<Slot, TrackedValue> others = other.of(call);
             if (!of(call).equals(others)) {
                 result = result.changed(call, all -> {
-                    all.replaceAll((slot, value) -> value.join(others.getOrDefault(slot, Tracked.UNKNOWN)));
+                    all.replaceAll((slot, value) -> value.join(others.getOrDefault(slot, TrackedValue.UNKNOWN)));
                     others.forEach((slot, value) -> {
                         if (!all.containsKey(slot)) {
-                            all.put(slot, value.join(Tracked.UNKNOWN));
+                            all.put(slot, value.join(TrackedValue.UNKNOWN));
                         }
                     });
                 });
@@ -176,20 +176,20 @@ public record Slots(Map<Integer, Map<Slot, Tracked>> byCall, Consumer<Access> ob
         }
     }
 
-    private Map<Slot, Tracked> of(int call) {
+    private Map<Slot, TrackedValue> of(int call) {
         return byCall.getOrDefault(call, Map.of());
     }
 
-    private Slots changed(int call, Consumer<Map<Slot, Tracked>> change) {
+    private Slots changed(int call, Consumer<Map<Slot, TrackedValue>> change) {
         Budget.spend(50 + 5L * of(call).size());
-        Map<Slot, Tracked> values = new HashMap<>(of(call));
+        Map<Slot, TrackedValue> values = new HashMap<>(of(call));
         change.accept(values);
         return withCall(call, values);
     }
 
-    private Slots withCall(int call, Map<Slot, Tracked> values) {
+    private Slots withCall(int call, Map<Slot, TrackedValue> values) {
         Budget.spend(byCall.size());
-        Map<Integer, Map<Slot, Tracked>> all = new HashMap<>(byCall);
+        Map<Integer, Map<Slot, TrackedValue>> all = new HashMap<>(byCall);
         if (values.isEmpty()) {
             all.remove(call);
         } else {

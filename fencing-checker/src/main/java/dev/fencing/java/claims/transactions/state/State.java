@@ -1,8 +1,8 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param position the last call or jump on one of the paths, for messages
  */
 public record State(
-        Slots values, Map<ConnectionId, Transaction> transactions, Set<Mark> marks, Optional<Position> position) {
+        Slots values, Map<ConnectionId, Transaction> transactions, Set<PathMark> marks, Optional<Position> position) {
 
     public static final State START = new State(Slots.NONE, Map.of(), Set.of(), Optional.empty());
 
@@ -52,9 +52,9 @@ public record State(
     }
 
     /** The value of an expression on some paths. */
-    public record Result(State state, Tracked value) {
+    public record Result(State state, TrackedValue value) {
 
-        public Result with(Tracked other) {
+        public Result with(TrackedValue other) {
             return new Result(state, other);
         }
 
@@ -89,13 +89,13 @@ public record State(
         return List.copyOf(merged.values());
     }
 
-    public Result giving(Tracked value) {
+    public Result giving(TrackedValue value) {
         return new Result(this, value);
     }
 
     /** Returns the result of a test that has gone one way. */
     public Result giving(boolean truth) {
-        return giving(Tracked.UNKNOWN.is(Constant.of(truth)));
+        return giving(TrackedValue.UNKNOWN.is(TrackedConstant.of(truth)));
     }
 
     public State at(Frame frame, Span code) {
@@ -106,11 +106,11 @@ public record State(
         return new State(values, transactions, marks, other);
     }
 
-    public Tracked get(Slot slot) {
-        return values.getOrDefault(slot, Tracked.UNKNOWN);
+    public TrackedValue get(Slot slot) {
+        return values.getOrDefault(slot, TrackedValue.UNKNOWN);
     }
 
-    public State with(Slot slot, Tracked value) {
+    public State with(Slot slot, TrackedValue value) {
         return with(values.with(slot, value));
     }
 
@@ -137,7 +137,7 @@ public record State(
         return replacing(value -> value.identity().filter(isStale).isPresent(), value -> value.named(Optional.empty()));
     }
 
-    public State replacing(Predicate<Tracked> isAffected, UnaryOperator<Tracked> change) {
+    public State replacing(Predicate<TrackedValue> isAffected, UnaryOperator<TrackedValue> change) {
         return with(values.replacing(isAffected, change));
     }
 
@@ -149,12 +149,12 @@ public record State(
     public State disconnect(ConnectionId connection) {
         return replacing(
                 value -> value.connection().equals(connection),
-                value -> value.with(value.handle().join(Tracked.Handle.NONE)));
+                value -> value.with(value.handle().join(TrackedValue.Handle.NONE)));
     }
 
     /** Whether a check of a claim has found no row. */
     public boolean hasMissed(ClaimId claim) {
-        Mark mark = new Mark.Missed(claim);
+        PathMark mark = new PathMark.Missed(claim);
         values.observer().accept(new Slots.OfMark(mark));
         return marks.contains(mark);
     }
@@ -163,18 +163,18 @@ public record State(
         State state = this;
         for (ClaimId claim : claims) {
             if (hasMissed(claim) != areMissed) {
-                Mark mark = new Mark.Missed(claim);
+                PathMark mark = new PathMark.Missed(claim);
                 state = areMissed ? state.marked(mark) : state.unmarked(mark::equals);
             }
         }
         return state;
     }
 
-    public State marked(Mark mark) {
+    public State marked(PathMark mark) {
         return new State(values, transactions, ClaimId.union(marks, Set.of(mark)), position);
     }
 
-    public State unmarked(Predicate<Mark> hasEnded) {
+    public State unmarked(Predicate<PathMark> hasEnded) {
         return marks.isEmpty()
                 ? this
                 : new State(
@@ -191,7 +191,7 @@ public record State(
     /** Whether a statement can affect a transaction that the proof follows. */
     public boolean isInTransaction() {
         return transactions.keySet().stream()
-                .anyMatch(each -> !each.equals(ConnectionId.CALLER) || !marks.contains(new Mark.IgnoresCaller()));
+                .anyMatch(each -> !each.equals(ConnectionId.CALLER) || !marks.contains(new PathMark.IgnoresCaller()));
     }
 
     public List<Integer> rows() {
@@ -225,13 +225,13 @@ public record State(
                 connection, (key, old) -> connection.equals(ConnectionId.UNKNOWN) ? null : transaction.orElse(null));
         return new State(values, all, marks, position)
                 .unmarked(mark -> transaction.isEmpty()
-                        && mark instanceof Mark.OfTransaction own
+                        && mark instanceof PathMark.OfTransaction own
                         && own.connection().equals(connection));
     }
 
     public State rolledBack(ConnectionId connection) {
-        return (marks.contains(new Mark.Uncommitted(connection)) ? marked(new Mark.RolledBack()) : this)
-                .unmarked(mark -> mark instanceof Mark.Claimed claimed
+        return (marks.contains(new PathMark.Uncommitted(connection)) ? marked(new PathMark.RolledBack()) : this)
+                .unmarked(mark -> mark instanceof PathMark.Claimed claimed
                         && connectionOf(claimed.row()).equals(connection))
                 .with(connection, Optional.empty());
     }
@@ -250,11 +250,11 @@ public record State(
         Budget.spend(100);
         Map<ConnectionId, Transaction.Key> key = new HashMap<>();
         transactions.forEach((connection, each) -> key.put(connection, each.key()));
-        if (!marks.contains(new Mark.JoinsLoads())) {
+        if (!marks.contains(new PathMark.JoinsLoads())) {
             return List.of(key, marks);
         }
         State joined = unmarked(mark ->
-                mark instanceof Mark.Loaded loaded && loaded.connection().equals(ConnectionId.THREAD));
+                mark instanceof PathMark.Loaded loaded && loaded.connection().equals(ConnectionId.THREAD));
         return List.of(key, joined.marks);
     }
 

@@ -1,6 +1,6 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.code.tree.Expression;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param receiver the object of a bound method reference
  */
-public record Closure(Expression code, Frame definedIn, Optional<Tracked> receiver) {
+public record TrackedClosure(Expression code, Frame definedIn, Optional<TrackedValue> receiver) {
 
     public int parameters() {
         return code instanceof Expression.Lambda lambda
@@ -25,7 +25,7 @@ public record Closure(Expression code, Frame definedIn, Optional<Tracked> receiv
     /** Paths that meet have the same closure in a variable, and must not lose it. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Closure that
+        return other instanceof TrackedClosure that
                 && code.span().equals(that.code.span())
                 && definedIn.call().id() == that.definedIn.call().id();
     }

@@ -1,4 +1,4 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
 import java.util.Optional;
 
@@ -8,7 +8,7 @@ import java.util.Optional;
  * @param number the value of a {@code NUMBER}
  * @param name the name of an {@code ENUM} constant, or the value of a {@code TEXT}
  */
-public record Constant(Kind kind, long number, String name) {
+public record TrackedConstant(Kind kind, long number, String name) {
 
     public enum Kind {
         UNKNOWN,
@@ -24,47 +24,47 @@ public record Constant(Kind kind, long number, String name) {
         EMPTY_CURSOR
     }
 
-    public static final Constant UNKNOWN = new Constant(Kind.UNKNOWN);
-    public static final Constant NULL = new Constant(Kind.NULL);
-    public static final Constant TRUE = new Constant(Kind.TRUE);
-    public static final Constant FALSE = new Constant(Kind.FALSE);
-    public static final Constant NOT_NULL = new Constant(Kind.NOT_NULL);
+    public static final TrackedConstant UNKNOWN = new TrackedConstant(Kind.UNKNOWN);
+    public static final TrackedConstant NULL = new TrackedConstant(Kind.NULL);
+    public static final TrackedConstant TRUE = new TrackedConstant(Kind.TRUE);
+    public static final TrackedConstant FALSE = new TrackedConstant(Kind.FALSE);
+    public static final TrackedConstant NOT_NULL = new TrackedConstant(Kind.NOT_NULL);
 
     /** A list or an optional that is not empty. */
-    public static final Constant ROWS = new Constant(Kind.ROWS);
+    public static final TrackedConstant ROWS = new TrackedConstant(Kind.ROWS);
 
-    public static final Constant NO_ROWS = new Constant(Kind.NO_ROWS);
+    public static final TrackedConstant NO_ROWS = new TrackedConstant(Kind.NO_ROWS);
 
     /** A result set without rows. Unlike an empty list, it does not throw when it is asked for its first row. */
-    public static final Constant EMPTY_CURSOR = new Constant(Kind.EMPTY_CURSOR);
+    public static final TrackedConstant EMPTY_CURSOR = new TrackedConstant(Kind.EMPTY_CURSOR);
 
-    private Constant(Kind kind) {
+    private TrackedConstant(Kind kind) {
         this(kind, 0, "");
     }
 
-    public static Constant of(boolean truth) {
+    public static TrackedConstant of(boolean truth) {
         return truth ? TRUE : FALSE;
     }
 
-    public static Constant of(long number) {
-        return new Constant(Kind.NUMBER, number, "");
+    public static TrackedConstant of(long number) {
+        return new TrackedConstant(Kind.NUMBER, number, "");
     }
 
-    public static Constant ofEnum(String name) {
-        return new Constant(Kind.ENUM, 0, name);
+    public static TrackedConstant ofEnum(String name) {
+        return new TrackedConstant(Kind.ENUM, 0, name);
     }
 
     /** Returns the update count of a statement that selects one row by its key. */
-    public static Constant count(boolean found) {
+    public static TrackedConstant count(boolean found) {
         return of(found ? 1 : 0);
     }
 
-    public static Constant rows(boolean found) {
+    public static TrackedConstant rows(boolean found) {
         return found ? ROWS : NO_ROWS;
     }
 
-    public static Constant ofText(String text) {
-        return new Constant(Kind.TEXT, 0, text);
+    public static TrackedConstant ofText(String text) {
+        return new TrackedConstant(Kind.TEXT, 0, text);
     }
 
     /** Returns the value as a literal of SQL. */
@@ -95,12 +95,12 @@ public record Constant(Kind kind, long number, String name) {
         return kind == Kind.TRUE || kind == Kind.FALSE;
     }
 
-    public Constant not() {
+    public TrackedConstant not() {
         return isBoolean() ? of(kind == Kind.FALSE) : UNKNOWN;
     }
 
     /** Returns the result of {@code ==}. Code cannot compare the constants of different enums, so names suffice. */
-    Constant isEqualTo(Constant other) {
+    TrackedConstant isEqualTo(TrackedConstant other) {
         if (!isKnown() || !other.isKnown()) {
             return UNKNOWN;
         }
@@ -108,7 +108,7 @@ public record Constant(Kind kind, long number, String name) {
         return testsForNull || (isOneValue() && other.isOneValue()) ? of(equals(other)) : UNKNOWN;
     }
 
-    Constant join(Constant other) {
+    TrackedConstant join(TrackedConstant other) {
         return isKnown() && kind == other.kind && equals(other) ? this : UNKNOWN;
     }
 

@@ -1,5 +1,6 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
+import dev.fencing.java.program.types.ThrownType;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param exact whether it is a claim, an input, or an unchanged part of one, rather than computed or read from a table
  * @param epoch whether it is the epoch of its claim
  * @param handle the database object that it is or comes from
- * @param object its {@link Closure}, {@link Thrown} or {@link RowValue}
+ * @param object its {@link TrackedClosure}, {@link ThrownType} or {@link RowValue}
  */
-public record Tracked(
+public record TrackedValue(
         Set<ClaimId> claims,
         boolean exact,
         boolean epoch,
-        Constant constant,
+        TrackedConstant constant,
         Handle handle,
         @Nullable Object object,
         Optional<Identity> identity,
@@ -35,9 +36,9 @@ public record Tracked(
         UNCOMMITTED
     }
 
-    public static final Tracked UNKNOWN =
-            new Tracked(Set.of(), false, false, Constant.UNKNOWN, Handle.NONE, null, Optional.empty(), Set.of());
-    public static final Tracked INPUT = UNKNOWN.asExact(true);
+    public static final TrackedValue UNKNOWN = new TrackedValue(
+            Set.of(), false, false, TrackedConstant.UNKNOWN, Handle.NONE, null, Optional.empty(), Set.of());
+    public static final TrackedValue INPUT = UNKNOWN.asExact(true);
 
     /**
      * Ties a value to the database.
@@ -62,67 +63,67 @@ public record Tracked(
         }
     }
 
-    public static Tracked of(Constant constant) {
+    public static TrackedValue of(TrackedConstant constant) {
         return INPUT.is(constant);
     }
 
-    public static Tracked on(ConnectionId connection) {
+    public static TrackedValue on(ConnectionId connection) {
         return INPUT.with(new Handle(connection, ConnectionId.NONE, Set.of()));
     }
 
     /** Returns a value that is computed from others. */
-    public static Tracked from(Collection<Tracked> operands) {
+    public static TrackedValue from(Collection<TrackedValue> operands) {
         Set<ClaimId> claims = Set.of();
         Set<Label> taints = Set.of();
-        for (Tracked each : operands) {
+        for (TrackedValue each : operands) {
             claims = ClaimId.union(each.claims, claims);
             taints = ClaimId.union(each.taints, taints);
         }
         return UNKNOWN.with(claims).tainted(taints);
     }
 
-    public Tracked is(Constant other) {
-        return new Tracked(claims, exact, epoch, other, handle, object, identity, taints);
+    public TrackedValue is(TrackedConstant other) {
+        return new TrackedValue(claims, exact, epoch, other, handle, object, identity, taints);
     }
 
-    public Tracked with(Set<ClaimId> others) {
-        return new Tracked(others, exact, epoch, constant, handle, object, identity, taints);
+    public TrackedValue with(Set<ClaimId> others) {
+        return new TrackedValue(others, exact, epoch, constant, handle, object, identity, taints);
     }
 
-    public Tracked with(Handle other) {
-        return new Tracked(claims, exact, epoch, constant, other, object, identity, taints);
+    public TrackedValue with(Handle other) {
+        return new TrackedValue(claims, exact, epoch, constant, other, object, identity, taints);
     }
 
-    public Tracked asExact(boolean isExact) {
-        return new Tracked(claims, isExact, epoch && isExact, constant, handle, object, identity, taints);
+    public TrackedValue asExact(boolean isExact) {
+        return new TrackedValue(claims, isExact, epoch && isExact, constant, handle, object, identity, taints);
     }
 
-    public Tracked asEpoch(boolean isEpoch) {
-        return new Tracked(claims, exact, isEpoch, constant, handle, object, identity, taints);
+    public TrackedValue asEpoch(boolean isEpoch) {
+        return new TrackedValue(claims, exact, isEpoch, constant, handle, object, identity, taints);
     }
 
-    public Tracked holding(@Nullable Object other) {
-        return new Tracked(claims, exact, epoch, constant, handle, other, identity, taints);
+    public TrackedValue holding(@Nullable Object other) {
+        return new TrackedValue(claims, exact, epoch, constant, handle, other, identity, taints);
     }
 
-    public Tracked ofEarlierJob() {
+    public TrackedValue ofEarlierJob() {
         return with(ClaimId.union(claims, Set.of(ClaimId.EARLIER)));
     }
 
-    public Tracked named(Optional<Identity> other) {
-        return new Tracked(claims, exact, epoch, constant, handle, object, other, taints);
+    public TrackedValue named(Optional<Identity> other) {
+        return new TrackedValue(claims, exact, epoch, constant, handle, object, other, taints);
     }
 
-    public Tracked tainted(Set<Label> more) {
-        return new Tracked(claims, exact, epoch, constant, handle, object, identity, ClaimId.union(taints, more));
+    public TrackedValue tainted(Set<Label> more) {
+        return new TrackedValue(claims, exact, epoch, constant, handle, object, identity, ClaimId.union(taints, more));
     }
 
-    public Tracked without(Label taint) {
-        return new Tracked(
+    public TrackedValue without(Label taint) {
+        return new TrackedValue(
                 claims, exact, epoch, constant, handle, object, identity, ClaimId.without(taints, Set.of(taint)));
     }
 
-    public Tracked asCandidate(boolean isCandidate) {
+    public TrackedValue asCandidate(boolean isCandidate) {
         return isCandidate ? tainted(Set.of(Taint.CANDIDATE)) : this;
     }
 
@@ -134,12 +135,12 @@ public record Tracked(
         return handle.connection();
     }
 
-    public Optional<Closure> closure() {
-        return object instanceof Closure closure ? Optional.of(closure) : Optional.empty();
+    public Optional<TrackedClosure> closure() {
+        return object instanceof TrackedClosure closure ? Optional.of(closure) : Optional.empty();
     }
 
-    public Optional<Thrown> thrown() {
-        return object instanceof Thrown thrown ? Optional.of(thrown) : Optional.empty();
+    public Optional<ThrownType> thrown() {
+        return object instanceof ThrownType thrown ? Optional.of(thrown) : Optional.empty();
     }
 
     /** Returns the one claim that it belongs to. */
@@ -149,24 +150,24 @@ public record Tracked(
 
     /** Whether it is not known to be the opposite. */
     public boolean mayBe(boolean truth) {
-        return !constant.equals(Constant.of(!truth));
+        return !constant.equals(TrackedConstant.of(!truth));
     }
 
-    public Tracked join(Tracked other) {
+    public TrackedValue join(TrackedValue other) {
         if (equals(other)) {
             return this;
         }
         // Nothing can be done with null, so a variable that starts as null is what it is given later.
-        if ((constant.kind() == Constant.Kind.NULL) != (other.constant.kind() == Constant.Kind.NULL)) {
-            Tracked given = constant.equals(Constant.NULL) ? other : this;
+        if ((constant.kind() == TrackedConstant.Kind.NULL) != (other.constant.kind() == TrackedConstant.Kind.NULL)) {
+            TrackedValue given = constant.equals(TrackedConstant.NULL) ? other : this;
             return given.holding(
                             given.object instanceof RowValue.Column || given.object instanceof RowValue.OneOf
                                     ? null
                                     : given.object)
                     .with(ClaimId.union(claims, other.claims))
-                    .is(Constant.UNKNOWN);
+                    .is(TrackedConstant.UNKNOWN);
         }
-        return new Tracked(
+        return new TrackedValue(
                 ClaimId.union(claims, other.claims),
                 exact && other.exact,
                 epoch && other.epoch,
@@ -181,7 +182,7 @@ public record Tracked(
     @Override
     public boolean equals(@Nullable Object other) {
         return this == other
-                || (other instanceof Tracked that
+                || (other instanceof TrackedValue that
                         && exact == that.exact
                         && epoch == that.epoch
                         && Objects.equals(identity, that.identity)
@@ -197,20 +198,21 @@ public record Tracked(
         return Objects.hash(claims, exact, epoch, constant, handle, object, identity, taints);
     }
 
-    private @Nullable Object joinedObject(Tracked other) {
+    private @Nullable Object joinedObject(TrackedValue other) {
         if (!choices().isEmpty()
                 && !other.choices().isEmpty()
                 && !constant.join(other.constant).isKnown()) {
             return new RowValue.OneOf(ClaimId.union(choices(), other.choices()));
-        } else if ((constant.kind() == Constant.Kind.NO_ROWS) != (other.constant.kind() == Constant.Kind.NO_ROWS)
-                && (constant.equals(Constant.NO_ROWS) ? other : this).object instanceof RowValue.Whole row) {
+        } else if ((constant.kind() == TrackedConstant.Kind.NO_ROWS)
+                        != (other.constant.kind() == TrackedConstant.Kind.NO_ROWS)
+                && (constant.equals(TrackedConstant.NO_ROWS) ? other : this).object instanceof RowValue.Whole row) {
             return row;
         }
         return Objects.equals(object, other.object) ? object : null;
     }
 
-    private Set<Constant> choices() {
-        if (constant.kind() == Constant.Kind.ENUM || constant.kind() == Constant.Kind.TEXT) {
+    private Set<TrackedConstant> choices() {
+        if (constant.kind() == TrackedConstant.Kind.ENUM || constant.kind() == TrackedConstant.Kind.TEXT) {
             return Set.of(constant);
         }
         return object instanceof RowValue.OneOf choice ? choice.constants() : Set.of();

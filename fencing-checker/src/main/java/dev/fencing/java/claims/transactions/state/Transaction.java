@@ -1,6 +1,6 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
-import dev.fencing.budget.Budget;
+import dev.fencing.java.budget.Budget;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

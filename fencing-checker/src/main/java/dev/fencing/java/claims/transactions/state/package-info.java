@@ -3,6 +3,6 @@
  * and locked rows. Start at {@code State}.
  */
 @NullMarked
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
 import org.jspecify.annotations.NullMarked;

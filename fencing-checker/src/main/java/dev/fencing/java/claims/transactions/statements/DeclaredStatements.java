@@ -1,39 +1,39 @@
-package dev.fencing.code.commit.statements;
+package dev.fencing.java.claims.transactions.statements;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.statements.ExecutedSql.Bound;
-import dev.fencing.code.commit.statements.ExecutedSql.Sql;
-import dev.fencing.code.entity.LateLocks;
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.DataSources;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.models.mybatis.MapperInterfaces;
-import dev.fencing.code.models.orm.LockedQueries;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.summary.PassedConstants;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.check.ClaimNames;
-import dev.fencing.rule.check.ClaimStatements;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.check.StatementTrait;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql.Bound;
+import dev.fencing.java.claims.transactions.statements.ExecutedSql.Sql;
+import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
+import dev.fencing.java.flow.models.orm.LockedQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.jobs.entities.LateLocks;
+import dev.fencing.java.jobs.summaries.PassedConstants;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.DataSources;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.Operation.Language;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
 import dev.fencing.sql.BoundValue.Selected;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.writes.Target;
+import dev.fencing.sqlrules.check.ClaimNames;
+import dev.fencing.sqlrules.check.ClaimStatements;
+import dev.fencing.sqlrules.check.StatementRole;
+import dev.fencing.sqlrules.check.StatementTrait;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -134,7 +134,7 @@ public final class DeclaredStatements {
                                     : role,
                             Operation.Outcome.COUNT,
                             (parameter, call, state) -> each.use()
-                                    .bound(parameter.name(), parameter.ordinal(), Placeholders.in(each.text()))
+                                    .bound(parameter.name(), parameter.ordinal(), BindParameters.in(each.text()))
                                     .flatMap(bound -> argument(method, parameter, bound, call)),
                             role.output().hasRows() && isMapped(method),
                             ExecutedSql.epochAt(role, each.use(), each.text()));
@@ -232,7 +232,7 @@ public final class DeclaredStatements {
         String[] path = name.replaceFirst("\\($", "").split("\\.", -1);
         return texts(method).stream()
                 .findFirst()
-                .flatMap(each -> each.use().bound(name, ordinal, Placeholders.in(each.text())))
+                .flatMap(each -> each.use().bound(name, ordinal, BindParameters.in(each.text())))
                 .map(bound -> parameters.stream().map(Parameter::span).toList().indexOf(bound.at()))
                 .or(() -> isMapped(method) && path.length == 1
                         ? Optional.of(PassedConstants.of(module).onlyList(method))

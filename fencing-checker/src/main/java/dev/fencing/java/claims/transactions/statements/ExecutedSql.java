@@ -1,51 +1,51 @@
-package dev.fencing.code.commit.statements;
+package dev.fencing.java.claims.transactions.statements;
 
-import dev.fencing.budget.Budget;
-import dev.fencing.code.assumptions.Assumptions;
-import dev.fencing.code.assumptions.Premise;
-import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.commit.Position;
-import dev.fencing.code.commit.state.Identity;
-import dev.fencing.code.commit.state.Invocation;
-import dev.fencing.code.commit.state.State;
-import dev.fencing.code.commit.state.Tracked;
-import dev.fencing.code.entity.LateLocks;
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.library.StatementApis;
-import dev.fencing.code.locks.LockedValues;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.models.orm.LockedQueries;
-import dev.fencing.code.queries.DeclaredSql;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.NameIndex.Mention;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.summary.ClaimValues;
-import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.proof.fence.PossibleCheck;
-import dev.fencing.rule.Provenance;
-import dev.fencing.rule.check.StatementRole;
-import dev.fencing.rule.parse.Commits;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.budget.Budget;
+import dev.fencing.java.claims.transactions.state.Identity;
+import dev.fencing.java.claims.transactions.state.Invocation;
+import dev.fencing.java.claims.transactions.state.State;
+import dev.fencing.java.claims.transactions.state.TrackedValue;
+import dev.fencing.java.flow.locks.LockedValues;
+import dev.fencing.java.flow.models.orm.LockedQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.entities.LateLocks;
+import dev.fencing.java.jobs.summaries.BoundValueTracer;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.libraries.Operation.Language;
+import dev.fencing.java.libraries.StatementApis;
+import dev.fencing.java.program.assumptions.Assumptions;
+import dev.fencing.java.program.assumptions.Premise;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.Position;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.TableName;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.sql.proof.fence.PossibleCheck;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.check.StatementRole;
+import dev.fencing.sqlrules.parse.BindParameters;
+import dev.fencing.sqlrules.parse.Commits;
+import dev.fencing.sqlrules.parse.ParsedSql;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -90,7 +90,7 @@ public final class ExecutedSql {
     }
 
     /** An operand, and the properties that the library reads from it, as for {@code #{job.id}}. */
-    public record Bound(Tracked value, List<Identity.Step> properties) {}
+    public record Bound(TrackedValue value, List<Identity.Step> properties) {}
 
     /** Looks up the value of a bind parameter. */
     public interface Operands {
@@ -329,7 +329,7 @@ public final class ExecutedSql {
     private Body read(Member member) {
         Body found = new Body(new HashMap<>(), new LinkedHashMap<>(), new HashSet<>());
         summaries.body(module.methods().callee(member)).ifPresent(body -> {
-            ClaimValues values = new ClaimValues(body);
+            BoundValueTracer values = new BoundValueTracer(body);
             for (Expression call : body.callsInOrder()) {
                 boolean isLocked = !body.executedBy(call).isEmpty() && LockedQueries.isLocked(body.syntax(), call);
                 Optional<Mention> lock = isLocked ? Optional.of(new Mention(member, call)) : Optional.empty();
@@ -358,7 +358,7 @@ public final class ExecutedSql {
 
     private Sql inBody(
             MethodState body,
-            ClaimValues values,
+            BoundValueTracer values,
             MethodState.Execution execution,
             ParsedSql text,
             Optional<Mention> lock,
@@ -370,7 +370,7 @@ public final class ExecutedSql {
         Map<StatementRole.Bind, Operands> all = new HashMap<>();
         for (StatementRole.Bind parameter : role.binds()) {
             SqlUse use = execution.use();
-            use.bound(parameter.name(), parameter.ordinal(), Placeholders.in(text))
+            use.bound(parameter.name(), parameter.ordinal(), BindParameters.in(text))
                     .flatMap(bound -> ofHelper(body, use, parameter, bound, operands)
                             .or(() -> ofArgument(values, use, bound, operands)))
                     .ifPresent(operand -> all.put(parameter, operand));
@@ -384,7 +384,7 @@ public final class ExecutedSql {
                 epochAt(role, execution.use(), text));
     }
 
-    private Optional<Operands> ofArgument(ClaimValues values, SqlUse use, SqlUse.Bound bound, Set<Span> operands) {
+    private Optional<Operands> ofArgument(BoundValueTracer values, SqlUse use, SqlUse.Bound bound, Set<Span> operands) {
         return values.traced().flatMap(traced -> traced.argumentAt(bound.at())).map(argument -> {
             operands.add(argument.span());
             return (parameter, call, state) -> bound.exact() || isOnlySource(call, use, argument)
@@ -405,7 +405,7 @@ public final class ExecutedSql {
                 .map(operand -> {
                     operand.argument().ifPresent(operands::add);
                     return (parameter, call, state) -> {
-                        Tracked value = state.get(operand.slot().apply(call.frame()));
+                        TrackedValue value = state.get(operand.slot().apply(call.frame()));
                         return Optional.of(new Bound(
                                 value.asEpoch(value.epoch() || bound.source() instanceof Provenance.Claim),
                                 operand.properties()));
@@ -434,7 +434,7 @@ public final class ExecutedSql {
         return !isConditional && binders.count() < 2;
     }
 
-    Bound bound(Tracked value, String type, StatementRole.Bind parameter, SqlUse.Bound bound) {
+    Bound bound(TrackedValue value, String type, StatementRole.Bind parameter, SqlUse.Bound bound) {
         List<Identity.Step> properties = new ArrayList<>();
         String owner = type;
         // The name may begin with that of the operand itself.
@@ -457,7 +457,7 @@ public final class ExecutedSql {
         return role.check()
                 .map(StatementRole.Check::epoch)
                 .filter(role.binds()::contains)
-                .flatMap(each -> use.bound(each.name(), each.ordinal(), Placeholders.in(text)))
+                .flatMap(each -> use.bound(each.name(), each.ordinal(), BindParameters.in(text)))
                 .map(SqlUse.Bound::at);
     }
 
@@ -503,6 +503,6 @@ public final class ExecutedSql {
     }
 
     public Optional<LockedValues> values(Member member) {
-        return summaries.body(module.methods().callee(member)).flatMap(body -> new ClaimValues(body).traced());
+        return summaries.body(module.methods().callee(member)).flatMap(body -> new BoundValueTracer(body).traced());
     }
 }

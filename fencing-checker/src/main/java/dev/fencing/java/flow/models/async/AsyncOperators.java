@@ -1,9 +1,9 @@
-package dev.fencing.code.models.async;
+package dev.fencing.java.flow.models.async;
 
-import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.Callbacks.Flow;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Callbacks.Flow;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -1,5 +1,5 @@
 /** The operators of futures and reactive publishers. */
 @NullMarked
-package dev.fencing.code.models.async;
+package dev.fencing.java.flow.models.async;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,15 +1,15 @@
-package dev.fencing.code.models.builders;
+package dev.fencing.java.flow.models.builders;
 
-import dev.fencing.code.library.Containers;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Value.Fragment;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Containers;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Value.Fragment;
+import dev.fencing.java.values.strings.Expansion;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.text.Expansion;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

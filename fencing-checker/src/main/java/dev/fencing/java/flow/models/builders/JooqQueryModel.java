@@ -1,16 +1,16 @@
-package dev.fencing.code.models.builders;
+package dev.fencing.java.flow.models.builders;
 
-import dev.fencing.code.library.Jooq;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.models.generated.BuilderNames;
-import dev.fencing.code.spi.Evaluator;
-import dev.fencing.code.spi.LibraryModel;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Value.Fragment;
+import dev.fencing.java.flow.models.generated.BuilderNames;
+import dev.fencing.java.flow.models.spi.Evaluator;
+import dev.fencing.java.flow.models.spi.LibraryModel;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Jooq;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Value.Fragment;
 import java.util.List;
 import java.util.Optional;
 

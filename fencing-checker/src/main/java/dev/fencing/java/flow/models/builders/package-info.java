@@ -1,5 +1,5 @@
 /** Models jOOQ, QueryDSL and the JPA Criteria API. */
 @NullMarked
-package dev.fencing.code.models.builders;
+package dev.fencing.java.flow.models.builders;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package dev.fencing.code.models.effects;
+package dev.fencing.java.flow.models.effects;
 
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,5 +1,5 @@
 /** Models retry libraries and outgoing requests. */
 @NullMarked
-package dev.fencing.code.models.effects;
+package dev.fencing.java.flow.models.effects;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package dev.fencing.code.models.generated;
+package dev.fencing.java.flow.models.generated;
 
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
 import java.util.List;
 
 /**

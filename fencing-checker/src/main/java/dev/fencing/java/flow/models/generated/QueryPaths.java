@@ -1,15 +1,15 @@
-package dev.fencing.code.models.generated;
+package dev.fencing.java.flow.models.generated;
 
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.library.QueryDsl;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Value.Fragment;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Operation.Language;
+import dev.fencing.java.libraries.QueryDsl;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
+import dev.fencing.java.values.Value.Fragment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,5 @@
 /** Resolves the table and column classes that jOOQ and QueryDSL generate. */
 @NullMarked
-package dev.fencing.code.models.generated;
+package dev.fencing.java.flow.models.generated;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,18 +1,18 @@
-package dev.fencing.code.models.jdbc;
+package dev.fencing.java.flow.models.jdbc;
 
-import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.spi.Evaluator;
-import dev.fencing.code.spi.LibraryModel;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.models.spi.Evaluator;
+import dev.fencing.java.flow.models.spi.LibraryModel;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.FencingRuntime;
+import dev.fencing.java.libraries.Libraries;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,19 +1,19 @@
-package dev.fencing.code.models.jdbc;
+package dev.fencing.java.flow.models.jdbc;
 
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.StoredRecords;
-import dev.fencing.code.models.generated.BuilderNames;
-import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.spi.Evaluator;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.table.TableName;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.models.generated.BuilderNames;
+import dev.fencing.java.flow.models.orm.ImplicitWrites;
+import dev.fencing.java.flow.models.spi.Evaluator;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.StoredRecords;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
+import dev.fencing.sql.tables.TableName;
 import java.util.Optional;
 import java.util.stream.Stream;
 

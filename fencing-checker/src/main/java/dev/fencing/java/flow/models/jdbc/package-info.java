@@ -1,5 +1,5 @@
 /** Models the libraries that prepare, bind and execute SQL strings. */
 @NullMarked
-package dev.fencing.code.models.jdbc;
+package dev.fencing.java.flow.models.jdbc;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,13 +1,13 @@
-package dev.fencing.code.models.jdk;
+package dev.fencing.java.flow.models.jdk;
 
-import dev.fencing.code.spi.Evaluator;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.java.flow.models.spi.Evaluator;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Parameter;
+import dev.fencing.java.values.Callee;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.sqlrules.parse.BindParameters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -85,6 +85,6 @@ public final class WrapperArguments {
 
     private boolean takes(SqlUse use, int values) {
         return use.parsed(body.module().sql())
-                .allMatch(text -> Placeholders.in(text).count() == values);
+                .allMatch(text -> BindParameters.in(text).count() == values);
     }
 }

@@ -1,5 +1,5 @@
 /** Models strings, lists, maps and parameter objects. */
 @NullMarked
-package dev.fencing.code.models.jdk;
+package dev.fencing.java.flow.models.jdk;
 
 import org.jspecify.annotations.NullMarked;

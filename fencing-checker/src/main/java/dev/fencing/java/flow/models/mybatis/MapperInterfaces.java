@@ -1,14 +1,14 @@
-package dev.fencing.code.models.mybatis;
+package dev.fencing.java.flow.models.mybatis;
 
-import dev.fencing.code.library.MyBatis;
-import dev.fencing.code.library.MyBatisPlus;
-import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.library.SqlAnnotations;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
+import dev.fencing.java.libraries.MyBatis;
+import dev.fencing.java.libraries.MyBatisPlus;
+import dev.fencing.java.libraries.QueryResults;
+import dev.fencing.java.libraries.SqlAnnotations;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.SourceFile;
 import java.util.Set;
 
 /** Recognises mapper interfaces, and where the SQL of their methods comes from. */

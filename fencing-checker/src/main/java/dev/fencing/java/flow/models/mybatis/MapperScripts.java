@@ -1,13 +1,13 @@
-package dev.fencing.code.models.mybatis;
+package dev.fencing.java.flow.models.mybatis;
 
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.mapper.MapperSql;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.result.ResultMerger;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Notation;
+import dev.fencing.java.libraries.Operation.Language;
+import dev.fencing.java.values.strings.Alternative;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.Wording;
-import dev.fencing.text.Alternative;
+import dev.fencing.sql.mybatis.MapperSql;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sqlrules.result.ResultMerger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

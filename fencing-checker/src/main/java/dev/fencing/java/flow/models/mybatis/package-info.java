@@ -1,5 +1,5 @@
 /** Models MyBatis, MyBatis-Plus and MyBatis Dynamic SQL. */
 @NullMarked
-package dev.fencing.code.models.mybatis;
+package dev.fencing.java.flow.models.mybatis;
 
 import org.jspecify.annotations.NullMarked;

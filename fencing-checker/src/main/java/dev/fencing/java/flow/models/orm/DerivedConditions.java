@@ -1,8 +1,8 @@
-package dev.fencing.code.models.orm;
+package dev.fencing.java.flow.models.orm;
 
-import dev.fencing.code.library.DerivedQuery;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.tree.Method;
+import dev.fencing.java.libraries.DerivedQuery;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.Method;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -1,16 +1,16 @@
-package dev.fencing.code.models.orm;
+package dev.fencing.java.flow.models.orm;
 
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Generics;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.View;
-import dev.fencing.code.scope.SourceText;
-import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.types.Repositories;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.state.EnclosingMember;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.BuildVisibility;
+import dev.fencing.java.program.resolve.Generics;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.scope.SourceText;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Expands <code>#{#entityName}</code> in a Spring Data {@code @Query}. It stands for the name of the repository's
  * entity.
  */
-public record EntityNames(ProgramIndex module) {
+public record EntityNamePlaceholder(ProgramIndex module) {
 
     private static final Pattern ENTITY_NAME = Pattern.compile("#\\{\\s*+#entityName\\s*+}");
     private static final Pattern AS_TARGET =
@@ -58,7 +58,7 @@ public record EntityNames(ProgramIndex module) {
         List<Entities.Entity> all =
                 rows(place.className()).stream().flatMap(this::entities).toList();
         // Under javac, a later module may extend a public repository for another entity.
-        boolean seesAll = View.of(module) == View.WHOLE_BUILD
+        boolean seesAll = BuildVisibility.of(module) == BuildVisibility.WHOLE_BUILD
                 || !SourceText.hasModifier(place.in().file(), place.in().type().span(), "public");
         List<Entities.Entity> extended = module.implementations().named(place.className()).stream()
                 .flatMap(each -> rows(each.type().qualifiedName()).stream())

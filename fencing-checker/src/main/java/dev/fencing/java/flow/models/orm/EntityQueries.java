@@ -1,25 +1,25 @@
-package dev.fencing.code.models.orm;
+package dev.fencing.java.flow.models.orm;
 
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.mapping.FencedEntities;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.Notation;
-import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.check.SqlChecker;
-import dev.fencing.rule.context.IndirectWrites;
-import dev.fencing.rule.parse.ParsedSql;
-import dev.fencing.rule.result.Results;
+import dev.fencing.finding.CheckResult;
+import dev.fencing.finding.Finding;
+import dev.fencing.finding.JavaPlace;
+import dev.fencing.finding.JavaPlace.Permission;
+import dev.fencing.finding.Notation;
+import dev.fencing.finding.WriteContext;
+import dev.fencing.finding.WriteSite;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.mapping.FencedEntities;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import dev.fencing.table.Wording;
+import dev.fencing.sql.syntax.StatementDigest;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sql.tables.Wording;
+import dev.fencing.sqlrules.check.SqlRules;
+import dev.fencing.sqlrules.context.IndirectWriteFinder;
+import dev.fencing.sqlrules.parse.ParsedSql;
+import dev.fencing.sqlrules.result.ResultFilters;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +66,7 @@ public final class EntityQueries {
             Map<TableName, String> epochs,
             Map<TableName, Wording> wordings,
             Declarations declarations,
-            SqlChecker checker) {
+            SqlRules checker) {
 
         Wording wording(TableName entity) {
             return wordings.getOrDefault(entity, Wording.PLAIN);
@@ -83,9 +83,9 @@ public final class EntityQueries {
     private final List<EntityTables> forFurtherTables;
 
     /** Checks the queries on entities whose tables lead to a fenced one through foreign keys and triggers. */
-    private final Optional<SqlChecker> ofParents;
+    private final Optional<SqlRules> ofParents;
 
-    private EntityQueries(EntityTables forUpdates, List<EntityTables> forDeletes, Optional<SqlChecker> ofParents) {
+    private EntityQueries(EntityTables forUpdates, List<EntityTables> forDeletes, Optional<SqlRules> ofParents) {
         this.ofParents = ofParents;
         this.forUpdates = forUpdates;
         this.forDeletes = forDeletes.get(0);
@@ -97,8 +97,8 @@ public final class EntityQueries {
      * and collections, whereas an UPDATE does not, so each has its own list of tables.
      */
     public static EntityQueries of(
-            Entities entities, Declarations declared, IndirectWrites indirect, SqlChecker sql, LocalDate today) {
-        IndirectWrites parents = indirect.calling(table -> entities.all().stream()
+            Entities entities, Declarations declared, IndirectWriteFinder indirect, SqlRules sql, LocalDate today) {
+        IndirectWriteFinder parents = indirect.calling(table -> entities.all().stream()
                 .filter(entity ->
                         entity.tables().stream().anyMatch(each -> each.name().equals(table)))
                 .map(entity -> TableName.of(entity.name()).name()));
@@ -116,11 +116,11 @@ public final class EntityQueries {
                                 rank == 0 ? declared : Declarations.none(),
                                 sql))
                         .toList(),
-                parents.isEmpty() ? Optional.empty() : Optional.of(new SqlChecker(declared, today).knowing(parents)));
+                parents.isEmpty() ? Optional.empty() : Optional.of(new SqlRules(declared, today).knowing(parents)));
     }
 
     private static EntityTables entityTables(
-            Entities entities, Function<Entity, List<FencedTable>> tablesOf, Declarations declared, SqlChecker sql) {
+            Entities entities, Function<Entity, List<FencedTable>> tablesOf, Declarations declared, SqlRules sql) {
         Map<TableName, FencedTable> tables = new LinkedHashMap<>();
         Map<TableName, String> epochs = new LinkedHashMap<>();
         Map<TableName, Wording> wordings = new HashMap<>();
@@ -235,10 +235,10 @@ public final class EntityQueries {
         ParsedSql plain = query.rewrittenAs(rewritten, stored);
         CheckResult found = check(path, plain, place, first);
         for (EntityTables further : isUpdate || found.sites().isEmpty() ? List.<EntityTables>of() : forFurtherTables) {
-            found = found.and(Results.filter(
+            found = found.and(ResultFilters.filter(
                     check(path, plain, place, further), each -> each.table().isPresent()));
         }
-        return Results.map(found.and(indirect(path, plain, place)), each -> withStoredDigest(each, plain));
+        return ResultFilters.map(found.and(indirect(path, plain, place)), each -> withStoredDigest(each, plain));
     }
 
     private static Finding withStoredDigest(Finding finding, ParsedSql plain) {
@@ -264,14 +264,14 @@ public final class EntityQueries {
                 inEntities(place.context(), mapping));
 
         CheckResult found = mapping.checker().java(path, plain, inEntities, Notation.ENTITIES, mapping::wording);
-        return Results.map(found, each -> withTableName(each, mapping), each -> withTableName(each, mapping));
+        return ResultFilters.map(found, each -> withTableName(each, mapping), each -> withTableName(each, mapping));
     }
 
     private CheckResult indirect(String path, ParsedSql query, JavaPlace place) {
         CheckResult all = ofParents
                 .map(checker -> checker.java(path, query, place, Notation.ENTITIES))
                 .orElse(CheckResult.empty());
-        return Results.filter(
+        return ResultFilters.filter(
                 all,
                 each -> each.evidence().indirection().isPresent(),
                 each -> each.indirection().isPresent());

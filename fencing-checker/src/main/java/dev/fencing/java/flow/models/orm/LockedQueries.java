@@ -1,19 +1,19 @@
-package dev.fencing.code.models.orm;
+package dev.fencing.java.flow.models.orm;
 
-import dev.fencing.code.library.EntityLocking;
-import dev.fencing.code.mapping.Attribute;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Repositories;
+import dev.fencing.java.libraries.EntityLocking;
+import dev.fencing.java.program.mapping.Attribute;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.ClaimTable;
-import dev.fencing.table.TableName;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.TableName;
 import java.util.Optional;
 import java.util.stream.Stream;
 

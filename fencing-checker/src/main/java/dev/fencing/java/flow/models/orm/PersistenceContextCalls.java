@@ -1,9 +1,9 @@
-package dev.fencing.code.models.orm;
+package dev.fencing.java.flow.models.orm;
 
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.java.libraries.ManagedEntities;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Trees;
 import java.util.stream.Stream;
 
 /** Recognises the calls that empty JPA's persistence context. */

@@ -1,16 +1,16 @@
-package dev.fencing.code.models.orm;
+package dev.fencing.java.flow.models.orm;
 
-import dev.fencing.code.library.Operation.Verb;
-import dev.fencing.code.mapping.Entities;
-import dev.fencing.code.mapping.Entities.Entity;
-import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.spi.Evaluator;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.Repositories;
-import dev.fencing.code.value.Value;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.java.flow.models.spi.Evaluator;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.libraries.Operation.Verb;
+import dev.fencing.java.program.mapping.Entities;
+import dev.fencing.java.program.mapping.Entities.Entity;
+import dev.fencing.java.program.resolve.StaticType;
+import dev.fencing.java.program.types.Repositories;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.Locale;
 import java.util.Optional;
 

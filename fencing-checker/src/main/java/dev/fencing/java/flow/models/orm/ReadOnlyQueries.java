@@ -1,12 +1,12 @@
-package dev.fencing.code.models.orm;
+package dev.fencing.java.flow.models.orm;
 
-import dev.fencing.budget.Worklist;
-import dev.fencing.code.library.Persistence;
-import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.BodyTypes;
+import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.libraries.Persistence;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.types.BodyTypes;
+import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
-package dev.fencing.code.models.orm;
+package dev.fencing.java.flow.models.orm;
 
-import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.rule.parse.TableReads;
+import dev.fencing.java.values.strings.Alternative;
+import dev.fencing.java.values.strings.Expansion;
+import dev.fencing.java.values.strings.TextExpression;
 import dev.fencing.sql.SqlText;
-import dev.fencing.table.TableName;
-import dev.fencing.text.Alternative;
-import dev.fencing.text.Expansion;
-import dev.fencing.text.TextExpression;
+import dev.fencing.sql.tables.TableName;
+import dev.fencing.sqlrules.parse.SqlParser;
+import dev.fencing.sqlrules.parse.TableReads;
 import java.util.Optional;
 
 /**

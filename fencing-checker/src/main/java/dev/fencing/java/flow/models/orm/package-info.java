@@ -1,5 +1,5 @@
 /** Models the writes and queries that persistence libraries generate. */
 @NullMarked
-package dev.fencing.code.models.orm;
+package dev.fencing.java.flow.models.orm;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
-package dev.fencing.code.spi;
+package dev.fencing.java.flow.models.spi;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Value;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.TypeDeclaration;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Optional;
 

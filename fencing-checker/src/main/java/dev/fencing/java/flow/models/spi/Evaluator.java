@@ -1,16 +1,16 @@
-package dev.fencing.code.spi;
+package dev.fencing.java.flow.models.spi;
 
-import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.MethodState;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.BuiltStatement;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
-import dev.fencing.rule.Provenance;
-import dev.fencing.text.TextExpression;
+import dev.fencing.finding.Provenance;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.syntax.tree.Method;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.java.values.BuiltStatement;
+import dev.fencing.java.values.SqlUse;
+import dev.fencing.java.values.Value;
+import dev.fencing.java.values.Variable;
+import dev.fencing.java.values.strings.TextExpression;
 import java.util.List;
 import java.util.Optional;
 

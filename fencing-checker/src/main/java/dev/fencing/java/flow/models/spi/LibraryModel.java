@@ -1,9 +1,9 @@
-package dev.fencing.code.spi;
+package dev.fencing.java.flow.models.spi;
 
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Facts;
-import dev.fencing.code.value.Value;
+import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.syntax.tree.CompilerFacts;
+import dev.fencing.java.syntax.tree.Expression;
+import dev.fencing.java.values.Value;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +30,6 @@ public interface LibraryModel {
 
     /** Returns a constructor call in the form of a method call. */
     static Expression.Call asCall(Expression.New made) {
-        return new Expression.Call(made.span(), Optional.empty(), "<init>", made.arguments(), Facts.NONE);
+        return new Expression.Call(made.span(), Optional.empty(), "<init>", made.arguments(), CompilerFacts.NONE);
     }
 }

@@ -1,10 +1,10 @@
-package dev.fencing.code.commit.state;
+package dev.fencing.java.claims.transactions.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.code.execution.Passage;
-import dev.fencing.code.library.Propagation;
-import dev.fencing.code.tree.Span;
+import dev.fencing.java.jobs.execution.ProxyPassage;
+import dev.fencing.java.libraries.Propagation;
+import dev.fencing.java.syntax.tree.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,18 +22,18 @@ final class JoinsTest {
     void differentConstantsJoinToUnknown() {
         assertFlat(
                 List.of(
-                        Constant.UNKNOWN,
-                        Constant.NULL,
-                        Constant.TRUE,
-                        Constant.FALSE,
-                        Constant.of(0),
-                        Constant.of(1),
-                        Constant.ofEnum("TRUE"),
-                        Constant.NOT_NULL,
-                        Constant.ROWS,
-                        Constant.NO_ROWS,
-                        Constant.EMPTY_CURSOR),
-                Constant::join);
+                        TrackedConstant.UNKNOWN,
+                        TrackedConstant.NULL,
+                        TrackedConstant.TRUE,
+                        TrackedConstant.FALSE,
+                        TrackedConstant.of(0),
+                        TrackedConstant.of(1),
+                        TrackedConstant.ofEnum("TRUE"),
+                        TrackedConstant.NOT_NULL,
+                        TrackedConstant.ROWS,
+                        TrackedConstant.NO_ROWS,
+                        TrackedConstant.EMPTY_CURSOR),
+                TrackedConstant::join);
     }
 
     @Test
@@ -53,14 +53,14 @@ final class JoinsTest {
 
     @Test
     void differentPassagesJoinToUnknown() {
-        assertFlat(List.of(Passage.UNKNOWN, Passage.ALWAYS, Passage.NEVER), Passage::join);
+        assertFlat(List.of(ProxyPassage.UNKNOWN, ProxyPassage.ALWAYS, ProxyPassage.NEVER), ProxyPassage::join);
     }
 
     @Test
     void twoListsAreNeverKnownToBeTheSame() {
-        assertThat(Constant.NO_ROWS.isEqualTo(Constant.NO_ROWS)).isEqualTo(Constant.UNKNOWN);
-        assertThat(Constant.NO_ROWS.isEqualTo(Constant.NULL)).isEqualTo(Constant.FALSE);
-        assertThat(Constant.UNKNOWN.isEqualTo(Constant.UNKNOWN)).isEqualTo(Constant.UNKNOWN);
+        assertThat(TrackedConstant.NO_ROWS.isEqualTo(TrackedConstant.NO_ROWS)).isEqualTo(TrackedConstant.UNKNOWN);
+        assertThat(TrackedConstant.NO_ROWS.isEqualTo(TrackedConstant.NULL)).isEqualTo(TrackedConstant.FALSE);
+        assertThat(TrackedConstant.UNKNOWN.isEqualTo(TrackedConstant.UNKNOWN)).isEqualTo(TrackedConstant.UNKNOWN);
     }
 
     @Test
@@ -81,36 +81,37 @@ final class JoinsTest {
 
     @Test
     void theEpochOfEitherOfTwoClaimsIsThatOfNeither() {
-        Tracked joined = epochOf(FIRST).join(epochOf(SECOND));
+        TrackedValue joined = epochOf(FIRST).join(epochOf(SECOND));
         assertThat(joined.claims()).containsExactlyInAnyOrder(FIRST, SECOND);
         assertThat(joined.claim()).isEmpty();
         assertThat(joined.identity()).isEmpty();
-        assertThat(epochOf(FIRST).join(Tracked.of(Constant.of(0))).epoch()).isFalse();
+        assertThat(epochOf(FIRST).join(TrackedValue.of(TrackedConstant.of(0))).epoch())
+                .isFalse();
     }
 
     @Test
     void aVariableThatStartsAsNullIsWhatItIsGivenLater() {
-        assertThat(Tracked.of(Constant.NULL).join(epochOf(FIRST).is(Constant.NOT_NULL)))
+        assertThat(TrackedValue.of(TrackedConstant.NULL).join(epochOf(FIRST).is(TrackedConstant.NOT_NULL)))
                 .isEqualTo(epochOf(FIRST));
     }
 
     @Test
     void aPathThatHoldsALockStaysApartFromOneThatDoesNot() {
         State holding = OPEN.update(ConnectionId.THREAD, each -> each.check(Set.of(FIRST)))
-                .with(FOUND, Tracked.of(Constant.TRUE));
-        State lost = OPEN.with(FOUND, Tracked.of(Constant.FALSE));
+                .with(FOUND, TrackedValue.of(TrackedConstant.TRUE));
+        State lost = OPEN.with(FOUND, TrackedValue.of(TrackedConstant.FALSE));
         assertThat(State.merge(List.of(holding, lost))).containsExactly(holding, lost);
     }
 
     @Test
     void pathsWithTheSameLocksForgetWhatOnlyOneKnows() {
-        assertThat(State.merge(List.of(OPEN.with(FOUND, Tracked.of(Constant.TRUE)), OPEN)))
+        assertThat(State.merge(List.of(OPEN.with(FOUND, TrackedValue.of(TrackedConstant.TRUE)), OPEN)))
                 .extracting(each -> each.get(FOUND))
-                .containsExactly(Tracked.UNKNOWN);
+                .containsExactly(TrackedValue.UNKNOWN);
     }
 
-    private static Tracked epochOf(ClaimId claim) {
-        return Tracked.INPUT.with(Set.of(claim)).asEpoch(true).named(Optional.of(Identity.at(claim.origin())));
+    private static TrackedValue epochOf(ClaimId claim) {
+        return TrackedValue.INPUT.with(Set.of(claim)).asEpoch(true).named(Optional.of(Identity.at(claim.origin())));
     }
 
     /** The first value is the unknown one. */
