@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.runtime.internal.job.JobStatus;
-import dev.fencing.runtime.internal.job.JobStatus.State;
+import dev.fencing.runtime.internal.operations.JobStatus;
+import dev.fencing.runtime.internal.operations.JobStatus.State;
 import dev.fencing.runtime.internal.operations.JobOperations;
 import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.takeover.Sessions;

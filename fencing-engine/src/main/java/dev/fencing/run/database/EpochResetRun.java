@@ -11,7 +11,7 @@ import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.JobTable;
 import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.UnsupportedDatabaseException;
-import dev.fencing.runtime.internal.job.JobStatus;
+import dev.fencing.runtime.internal.operations.JobStatus;
 import dev.fencing.runtime.internal.operations.EpochReset;
 import dev.fencing.runtime.internal.operations.JobOperations;
 import dev.fencing.sql.tables.ClaimTable;

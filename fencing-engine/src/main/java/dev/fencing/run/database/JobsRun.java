@@ -6,7 +6,7 @@ import dev.fencing.runtime.Arbiter;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.UnsupportedDatabaseException;
-import dev.fencing.runtime.internal.job.JobStatus;
+import dev.fencing.runtime.internal.operations.JobStatus;
 import dev.fencing.runtime.internal.operations.JobOperations;
 import java.sql.SQLException;
 import java.time.DateTimeException;

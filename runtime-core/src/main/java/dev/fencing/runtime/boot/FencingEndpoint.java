@@ -3,8 +3,7 @@ package dev.fencing.runtime.boot;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.job.DeclaredJobs;
 import dev.fencing.runtime.internal.job.JobRunner;
-import dev.fencing.runtime.internal.job.JobStatus;
-import dev.fencing.runtime.internal.job.Operator;
+import dev.fencing.runtime.internal.operations.JobStatus;
 import dev.fencing.runtime.internal.operations.JobOperations;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -189,10 +188,7 @@ class FencingEndpoint {
                                     .map(OffsetDateTime::toInstant),
                             stops);
                 case "unpause" -> operations.endPause(job);
-                case "run" -> {
-                    Operator.Answer answer = runner.runNow(JobId.of(job));
-                    yield new JobOperations.Result(answer.isDone(), answer.message());
-                }
+                case "run" -> operations.run(job);
                 default -> throw new IllegalArgumentException("The action must be stop, pause, unpause or run.");
             };
             return answer(result.isDone() ? WebEndpointResponse.STATUS_OK : CONFLICT, result.message());

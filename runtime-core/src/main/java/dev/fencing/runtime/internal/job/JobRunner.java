@@ -1,5 +1,7 @@
 package dev.fencing.runtime.internal.job;
 
+import dev.fencing.runtime.internal.operations.Operator;
+
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.FencingToken;
@@ -12,7 +14,6 @@ import dev.fencing.runtime.internal.claim.Lease;
 import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.claim.SkipLog;
 import dev.fencing.runtime.internal.claim.Waits;
-import dev.fencing.runtime.internal.jdbc.Deadline;
 import dev.fencing.runtime.internal.jdbc.Failures;
 import dev.fencing.runtime.internal.renewal.Renewals;
 import dev.fencing.runtime.internal.store.ClaimRequest;
@@ -45,7 +46,6 @@ public final class JobRunner<E> {
     }
 
     private static final Logger LOGGER = System.getLogger("dev.fencing.runtime.NamedLeases");
-    private static final Duration START_WAIT = Duration.ofSeconds(5);
 
     private final NameClaimer names;
     private final Acknowledger acknowledger;
@@ -128,62 +128,6 @@ public final class JobRunner<E> {
         return renewals.isRunning(name);
     }
 
-    /** Has a declared job called for an operator, and waits a moment for its claim. */
-    public Operator.Answer runNow(JobId name) throws SQLException {
-        String job = "The job " + name.printable();
-        LeaseRow row = names.read(name);
-        List<DeclaredJobs.Job> runnable = declared.named(name).stream()
-                .filter(DeclaredJobs.Job::isRunnable)
-                .toList();
-        // Of several methods with one name, the row may show which one has not finished.
-        List<DeclaredJobs.Job> chosen = runnable.stream()
-                .filter(each -> runnable.size() == 1
-                        || (row.isUnfinished()
-                                && row.worker().isBegunBy(each.spec().owner())))
-                .toList();
-        if (chosen.size() != 1) {
-            return new Operator.Answer(
-                    false,
-                    job + " cannot be run from here. It needs a constant name, and exactly one scheduled method.");
-        }
-        if (chosen.get(0).timer().state() == Timer.State.STARTING) {
-            return new Operator.Answer(false, job + " cannot run before the application is ready.");
-        }
-        if (row.isPaused() || row.state() == LeaseRow.State.HELD) {
-            return new Operator.Answer(false, job + (row.isPaused() ? " is paused." : " is already running."));
-        }
-        Resumption call = Resumption.byOperator(name, row);
-        String continues = row.worker()
-                .run()
-                .filter(run -> row.isUnfinished()
-                        && row.worker().isBegunBy(chosen.get(0).spec().owner()))
-                .map(run -> " It continues the unfinished run of " + run.firstStart()
-                        + ". A firing during that run is lost, so send run again if one falls due.")
-                .orElse("");
-        names.use(connection -> names.operatorStatements().request(connection, name));
-        chosen.get(0).timer().callAgain(call);
-        Deadline end = Deadline.after(START_WAIT);
-        int round = 0;
-        while (!call.hasReachedName() && !end.hasPassed() && waits.pause(round)) {
-            round++;
-        }
-        if (call.hasReachedName()) {
-            return new Operator.Answer(
-                    call.hasClaimed(),
-                    job
-                            + (call.hasClaimed()
-                                    ? " has started." + continues
-                                    : " has been started, stopped or paused by someone else."));
-        }
-        return new Operator.Answer(
-                !call.hasEnded(),
-                job
-                        + (call.hasEnded()
-                                ? " has been called, but has not reached its lease so far. An aspect may have stopped or queued the call."
-                                : " has been handed to the scheduler, which is busy. It runs once when the scheduler is free, unless it has run by then, or is stopped or paused."
-                                        + continues));
-    }
-
     /** Whether an operator has stopped or paused the name since its last claim. */
     public boolean wasStopped(JobId name) throws SQLException {
         return names.read(name).isLeftToOperator();
@@ -207,6 +151,10 @@ public final class JobRunner<E> {
         } catch (SQLException e) {
             return Optional.empty();
         }
+    }
+
+    public Waits waits() {
+        return waits;
     }
 
     public Standbys standbys() {

@@ -54,11 +54,11 @@ public final class Resumption {
     }
 
     /** Returns a call that may wait for a scheduler. */
-    static Resumption byOperator(JobId name, LeaseRow row) {
+    public static Resumption byOperator(JobId name, LeaseRow row) {
         return new Resumption(name, Optional.empty(), OptionalLong.of(row.epoch()));
     }
 
-    boolean hasClaimed() {
+    public boolean hasClaimed() {
         return claims.containsKey(name);
     }
 
@@ -83,12 +83,12 @@ public final class Resumption {
         thread.start();
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return hasEnded;
     }
 
     /** False if an aspect has stopped the call, the call has got another name, or the database has failed. */
-    boolean hasReachedName() {
+    public boolean hasReachedName() {
         return hasReachedName;
     }
 

@@ -4,9 +4,6 @@ import dev.fencing.runtime.JobAccess;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.LeaseKeeper;
 import dev.fencing.runtime.internal.claim.NameClaimer;
-import dev.fencing.runtime.internal.job.JobStates;
-import dev.fencing.runtime.internal.job.JobStatus;
-import dev.fencing.runtime.internal.job.Operator;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
@@ -32,12 +29,14 @@ public final class JobOperations {
 
     private final JobStates states;
     private final Operator operator;
+    private final RunCommand runCommand;
 
     private JobOperations(LeaseKeeper keeper) {
         NameClaimer names = JobAccess.names(keeper);
         this.states = new JobStates(
                 names.rows(), names.sessions(), JobAccess.renewals(keeper).defaultConnections());
         this.operator = new Operator(names, states);
+        this.runCommand = new RunCommand(names, JobAccess.runner(keeper));
     }
 
     /** Returns the operations on the table of this keeper's arbiter. The caller closes the keeper. */
@@ -84,6 +83,11 @@ public final class JobOperations {
     /** Lets the calls of a paused name run again. It starts nothing. */
     public Result endPause(String name) throws SQLException {
         return result(operator.endPause(JobId.of(name)));
+    }
+
+    /** Starts a job that an application has declared to this keeper, and waits a moment for its claim. */
+    public Result run(String name) throws SQLException {
+        return result(runCommand.run(JobId.of(name)));
     }
 
     private static Result result(Operator.Answer answer) {

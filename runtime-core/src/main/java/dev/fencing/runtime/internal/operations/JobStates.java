@@ -1,8 +1,8 @@
-package dev.fencing.runtime.internal.job;
+package dev.fencing.runtime.internal.operations;
 
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.jdbc.Jdbc;
-import dev.fencing.runtime.internal.job.JobStatus.State;
+import dev.fencing.runtime.internal.operations.JobStatus.State;
 import dev.fencing.runtime.internal.renewal.RenewalConnections;
 import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.LeaseRow;
@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Says in plain words what the rows of a lease table mean. */
-public final class JobStates {
+final class JobStates {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -31,17 +31,17 @@ public final class JobStates {
     private final RenewalConnections connections;
 
     /** @param connections those for renewals, because requests that wait for a runaway job's locks may fill the pool */
-    public JobStates(NameRows rows, Sessions sessions, RenewalConnections connections) {
+    JobStates(NameRows rows, Sessions sessions, RenewalConnections connections) {
         this.rows = rows;
         this.sessions = sessions;
         this.connections = connections;
     }
 
-    public List<String> names(String after, int limit) throws SQLException {
+    List<String> names(String after, int limit) throws SQLException {
         return use(connection -> rows.names(connection, after, limit));
     }
 
-    public List<String> openNames(int limit) throws SQLException {
+    List<String> openNames(int limit) throws SQLException {
         return use(connection -> rows.openNames(connection, limit));
     }
 
@@ -49,7 +49,7 @@ public final class JobStates {
         return connections.use(TIMEOUT, (int) TIMEOUT.toSeconds(), work);
     }
 
-    public List<JobStatus> of(Collection<String> names) throws SQLException {
+    List<JobStatus> of(Collection<String> names) throws SQLException {
         List<JobStatus> all = new ArrayList<>();
         for (String name : names) {
             all.add(use(connection -> {

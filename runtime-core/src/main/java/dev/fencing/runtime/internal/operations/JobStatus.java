@@ -1,4 +1,4 @@
-package dev.fencing.runtime.internal.job;
+package dev.fencing.runtime.internal.operations;
 
 /**
  * What the lease table says about one name, for the whole cluster.

@@ -1,4 +1,6 @@
-package dev.fencing.runtime.internal.job;
+package dev.fencing.runtime.internal.operations;
+
+import dev.fencing.runtime.internal.job.JobSpec;
 
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.JobId;
@@ -19,9 +21,9 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /** Stops and pauses jobs. A stop is a takeover that starts nothing, and a pause is a due time in the future. */
-public final class Operator {
+final class Operator {
 
-    public record Answer(boolean isDone, String message) {
+    record Answer(boolean isDone, String message) {
 
         Answer and(String more) {
             return new Answer(isDone, message + more);
@@ -46,12 +48,12 @@ public final class Operator {
     private final NameClaimer names;
     private final JobStates states;
 
-    public Operator(NameClaimer names, JobStates states) {
+    Operator(NameClaimer names, JobStates states) {
         this.names = names;
         this.states = states;
     }
 
-    public Answer stop(JobId name) throws SQLException {
+    Answer stop(JobId name) throws SQLException {
         if (isTemplate(name, measureAndRead(name))) {
             return refuse(name, TEMPLATE);
         }
@@ -59,7 +61,7 @@ public final class Operator {
         return stop(name, Optional.empty()).and(withdrawn);
     }
 
-    public Answer pause(JobId name, String reason, Optional<Instant> until, boolean stops) throws SQLException {
+    Answer pause(JobId name, String reason, Optional<Instant> until, boolean stops) throws SQLException {
         if (until.filter(time -> time.isBefore(Instant.now()) || time.isAfter(LAST_TIME))
                 .isPresent()) {
             throw new IllegalArgumentException(
@@ -91,7 +93,7 @@ public final class Operator {
         return refuse(name, "is running, and has not been paused. Try again later, or pause it with the option stop.");
     }
 
-    public Answer endPause(JobId name) throws SQLException {
+    Answer endPause(JobId name) throws SQLException {
         LeaseRow row = read(name);
         if (!row.isPaused()) {
             return confirm(name, "is not paused.");

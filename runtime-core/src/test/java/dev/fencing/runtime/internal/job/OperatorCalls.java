@@ -6,7 +6,7 @@ import dev.fencing.runtime.internal.store.LeaseRow;
 import java.sql.SQLException;
 import java.time.Instant;
 
-/** Lets a test make the call that {@link JobRunner#runNow} hands to a job's scheduler. */
+/** Lets a test make the call that an operator's {@code run} hands to a job's scheduler. */
 public final class OperatorCalls {
 
     private OperatorCalls() {}
