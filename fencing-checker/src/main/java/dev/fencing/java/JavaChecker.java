@@ -19,7 +19,7 @@ import dev.fencing.java.checks.jobs.JobStartCheck;
 import dev.fencing.java.checks.paths.PathCheck;
 import dev.fencing.java.checks.paths.UnreadCodeCheck;
 import dev.fencing.java.claims.PartialView;
-import dev.fencing.java.claims.assumed.AssumptionCheck;
+import dev.fencing.java.claims.AssumptionCheck;
 import dev.fencing.java.claims.fixes.WorkerFacts;
 import dev.fencing.java.claims.jobrows.ClaimEntityCheck;
 import dev.fencing.java.claims.jobrows.LockedQueryCheck;

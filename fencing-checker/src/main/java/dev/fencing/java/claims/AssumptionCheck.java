@@ -1,4 +1,4 @@
-package dev.fencing.java.claims.assumed;
+package dev.fencing.java.claims;
 
 import dev.fencing.finding.Causality;
 import dev.fencing.finding.CheckResult;

@@ -5,7 +5,7 @@ import dev.fencing.finding.FixKind;
 import dev.fencing.finding.Rule;
 import dev.fencing.finding.Severity;
 import dev.fencing.java.budget.Budget;
-import dev.fencing.java.claims.assumed.AssumptionFixes;
+import dev.fencing.java.claims.fixes.AssumptionFixes;
 import dev.fencing.java.claims.transactions.Gap;
 import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.java.jobs.paths.CodeSummaryBuilder;

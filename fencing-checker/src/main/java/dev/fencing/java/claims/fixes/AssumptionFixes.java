@@ -1,4 +1,4 @@
-package dev.fencing.java.claims.assumed;
+package dev.fencing.java.claims.fixes;
 
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.FixKind;
