@@ -1,5 +1,9 @@
 package dev.fencing.java;
 
+import dev.fencing.java.reporting.fixes.ComparedEpochs;
+import dev.fencing.java.claims.OwnTransactions;
+import dev.fencing.java.claims.ClaimAnalysis;
+import dev.fencing.java.claims.ClaimTableChecks;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.FenceChoice;
@@ -18,16 +22,7 @@ import dev.fencing.java.checks.entities.OrmRules;
 import dev.fencing.java.checks.jobs.JobStartCheck;
 import dev.fencing.java.checks.paths.PathCheck;
 import dev.fencing.java.checks.paths.UnreadCodeCheck;
-import dev.fencing.java.claims.PartialView;
 import dev.fencing.java.claims.AssumptionCheck;
-import dev.fencing.java.claims.fixes.WorkerFacts;
-import dev.fencing.java.claims.jobrows.ClaimEntityCheck;
-import dev.fencing.java.claims.jobrows.LockedQueryCheck;
-import dev.fencing.java.claims.jobrows.RepeatedKeyCheck;
-import dev.fencing.java.claims.jobrows.WorkerCallCheck;
-import dev.fencing.java.claims.methods.TicketFinders;
-import dev.fencing.java.claims.transactions.goals.CheckedWrites;
-import dev.fencing.java.claims.transactions.goals.TransactionProofs;
 import dev.fencing.java.flow.models.orm.EntityQueries;
 import dev.fencing.java.flow.queries.DeclaredSql;
 import dev.fencing.java.jobs.counters.SharedCounters;
@@ -75,6 +70,7 @@ public final class JavaChecker {
     private final PathCheck pathCheck;
     private final EvaluatedFiles files;
     private final CrossFileChecker crossFile;
+    private final ClaimTableChecks claimTables;
     private final EpochAdvice advice;
     private final FindingDetails details;
     private final boolean suppressions;
@@ -99,45 +95,42 @@ public final class JavaChecker {
             JavaProgram sources,
             Declarations declarations,
             SqlRules checker,
-            ProjectInputs surroundings,
+            ProjectInputs inputs,
             LocalDate today,
             boolean suppressions,
             boolean seesBuild) {
         ProgramIndex module = sources.index();
         (seesBuild ? BuildVisibility.WHOLE_BUILD : BuildVisibility.ONE_MODULE).applyTo(module);
         EpochTypes.of(module).declare(declarations);
-        EpochTypes.of(module).declareMappers(surroundings.mapperSql().keySet());
-        Map<String, List<SqlSource>> mapperSql = surroundings.mapperSql();
+        EpochTypes.of(module).declareMappers(inputs.mapperSql().keySet());
+        Map<String, List<SqlSource>> mapperSql = inputs.mapperSql();
         Optional<ProtocolCollector> shared = checker.protocols();
         ProtocolCollector protocols = shared.orElseGet(() -> new ProtocolCollector(declarations, !seesBuild));
         this.mustCollect = shared.isEmpty() && !declarations.claims().isEmpty();
         SqlRules sql = checker.addingTo(protocols).withCounters(SharedCounters.in(module, declarations));
         EntityQueries queries = EntityQueries.of(Entities.of(module), declarations, sql.indirect(), sql, today);
-        DeclaredSql declaredSql = new DeclaredSql(module, mapperSql, surroundings.unreliable());
-        new TicketFinders(declaredSql, queries.declarations()).declare();
+        DeclaredSql declaredSql = new DeclaredSql(module, mapperSql, inputs.unreliable());
+        ClaimAnalysis.declareTicketFinders(declaredSql, queries.declarations());
 
         MethodAnalyses analyses = MethodAnalyses.of(declaredSql, declarations, queries.declarations(), protocols);
         MethodSummaries summaries = analyses.summaries();
-        TransactionProofs proofs = analyses.proofs();
-        MemberSelector demand = new MemberSelector(module, summaries, surroundings.answering(), declarations);
-        OrmAnalysis orm = new OrmAnalysis(module, declarations, sql.indirect(), surroundings.otherFiles());
+        ClaimAnalysis claims = analyses.claims();
+        MemberSelector demand = new MemberSelector(module, summaries, inputs.answering(), declarations);
+        OrmAnalysis orm = new OrmAnalysis(module, declarations, sql.indirect(), inputs.otherFiles());
         this.program = new ProgramContext(
                 module,
                 declarations,
                 today,
                 mapperSql,
-                surroundings.answering(),
+                inputs.answering(),
                 protocols,
                 queries,
-                summaries,
-                proofs,
-                demand,
+                summaries, claims, demand,
                 orm);
 
-        this.declaredWrites = new UnevaluatedWrites(orm, surroundings.statements(), mapperSql, queries);
-        this.writes = new ProgramWrites(program, declaredWrites, surroundings.named(), this::files);
-        CheckedWrites checkedWrites = new CheckedWrites(
-                proofs.prover(),
+        this.declaredWrites = new UnevaluatedWrites(orm, inputs.statements(), mapperSql, queries);
+        this.writes = new ProgramWrites(program, declaredWrites, inputs.named(), this::files);
+        OwnTransactions ownTransactions = new OwnTransactions(claims,
                 declarations,
                 writes::writesOf,
                 this::reachesWrite,
@@ -146,28 +139,19 @@ public final class JavaChecker {
         boolean followsPaths =
                 orm.isNeeded() || module.files().stream().anyMatch(file -> SourceText.contains(file, "NonJobWriter"));
         this.paths =
-                new Paths(orm, new OrmRules(orm), writes::writesOf, writes::writing, writes::allows, checkedWrites);
+                new Paths(orm, new OrmRules(orm), writes::writesOf, writes::writing, writes::allows, ownTransactions.proof());
 
         MethodWrites methodWrites = new MethodWrites(declaredSql, summaries);
         LeaseNames.prepare(orm, paths, methodWrites, followsPaths);
-        this.pathCheck = new PathCheck(orm, paths, checkedWrites, followsPaths);
+        this.pathCheck = new PathCheck(orm, paths, ownTransactions, followsPaths);
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
-        JobStartCheck jobStarts = new JobStartCheck(orm, paths, methodWrites, proofs.model());
-        WorkerFacts facts = new WorkerFacts(declaredSql, declarations, summaries, proofs.model());
-        ClaimEntityCheck claimEntities =
-                new ClaimEntityCheck(module, declarations, mapperSql.keySet(), protocols, proofs.heldRows(), facts);
-        WorkerCallCheck workerCalls =
-                new WorkerCallCheck(declaredSql, declarations, queries, summaries, claimEntities.changes());
-        FileChecker fileChecker = new FileChecker(
-                program,
-                unexplained,
-                claimEntities,
-                new LockedQueryCheck(declaredSql, queries),
-                new RepeatedKeyCheck(orm, declaredSql, queries, summaries, protocols));
-        this.crossFile = new CrossFileChecker(
-                orm, paths, writes, pathCheck, unreadCode, jobStarts, workerCalls, proofs.faults(), followsPaths);
+        JobStartCheck jobStarts = new JobStartCheck(orm, paths, methodWrites, claims);
+        ComparedEpochs epochs = new ComparedEpochs(declaredSql, declarations, summaries);
+        this.claimTables = new ClaimTableChecks(claims, orm, declarations, declaredSql, queries, summaries, protocols, epochs);
+        FileChecker fileChecker = new FileChecker(program, unexplained, claimTables);
+        this.crossFile = new CrossFileChecker(orm, paths, writes, pathCheck, unreadCode, jobStarts, claimTables, followsPaths);
         this.files = new EvaluatedFiles(program, sql, fileChecker, crossFile::needsEveryFile);
-        this.advice = new EpochAdvice(facts, declarations);
+        this.advice = new EpochAdvice(orm.graph(), declarations, epochs, claimTables.advice());
         this.details = new FindingDetails(program, files, pathCheck, jobStarts);
         this.suppressions = suppressions;
     }
@@ -177,9 +161,9 @@ public final class JavaChecker {
             JavaProgram sources,
             Declarations declarations,
             SqlRules checker,
-            ProjectInputs surroundings,
+            ProjectInputs inputs,
             LocalDate today) {
-        return new JavaChecker(sources, declarations, checker, surroundings, today, true, true);
+        return new JavaChecker(sources, declarations, checker, inputs, today, true, true);
     }
 
     /** Returns the findings of a file in source order. */
@@ -218,8 +202,8 @@ public final class JavaChecker {
     }
 
     /** Returns what a checker of one module must leave to the check of the whole build. */
-    public PartialView otherModules() {
-        return new PartialView(program.proofs().model(), program.declarations());
+    public PartialView partialView() {
+return new PartialView(program.declarations(), claimTables.outOfView());
     }
 
     JobSurvey survey() {

@@ -1,6 +1,6 @@
 package dev.fencing.java;
 
-import dev.fencing.java.claims.transactions.goals.TransactionProofs;
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.java.flow.queries.DeclaredSql;
 import dev.fencing.java.jobs.summaries.MethodSummaries;
 import dev.fencing.java.jobs.summaries.WriteClassifier;
@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The analyses of a program's methods that do not depend on its protocols, so that a second pass can reuse them. */
-record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
+record MethodAnalyses(MethodSummaries summaries, ClaimAnalysis claims) {
 
     private record Check(ProtocolCollector protocols, Declarations tables) {}
 
@@ -29,7 +29,7 @@ record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
         Check check = new Check(protocols, tables);
         last.keySet().retainAll(Set.of(check));
         MethodAnalyses analyses = last.computeIfAbsent(check, key -> create(sql, tables, entities));
-        analyses.proofs().locks().applyTo(sql.module());
+        analyses.claims().followLocks();
         return analyses;
     }
 
@@ -40,6 +40,6 @@ record MethodAnalyses(MethodSummaries summaries, TransactionProofs proofs) {
                 sql::of,
                 sql::uses,
                 (own, table) -> new MethodWrites(sql, own).assignedByJobs(table));
-        return new MethodAnalyses(summaries, TransactionProofs.of(tables, entities, summaries, sql));
+        return new MethodAnalyses(summaries, new ClaimAnalysis(tables, entities, summaries, sql));
     }
 }

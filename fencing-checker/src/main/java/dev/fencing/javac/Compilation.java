@@ -1,5 +1,6 @@
 package dev.fencing.javac;
 
+import dev.fencing.java.PartialView;
 import com.google.errorprone.ErrorProneFlags;
 import com.google.errorprone.VisitorState;
 import com.sun.source.tree.CompilationUnitTree;
@@ -29,7 +30,6 @@ import dev.fencing.finding.Severity;
 import dev.fencing.java.JavaChecker;
 import dev.fencing.java.JavaProgram;
 import dev.fencing.java.claims.AssumptionTrial;
-import dev.fencing.java.claims.PartialView;
 import dev.fencing.java.claims.SkippedSources;
 import dev.fencing.java.flow.models.generated.GeneratedRepositories;
 import dev.fencing.java.libraries.DataSources;
@@ -290,7 +290,7 @@ final class Compilation implements TaskListener {
         }
         if (baseline.isOfLargerBuild()
                 || BuildFiles.listSeveralModules(URI.create(sorted.get(0).path()))) {
-            others = Optional.of(made.otherModules());
+            others = Optional.of(made.partialView());
         }
         // The plugin also reads the settings of the other modules.
         Optional<String> primary = others.isEmpty() ? settings.primaryPool() : Optional.empty();
@@ -298,7 +298,7 @@ final class Compilation implements TaskListener {
         hasUnreadPools =
                 primary.isEmpty() && outside.exists(DataSources.DYNAMIC_ANNOTATION) && settings.mayHaveDynamicPools();
         if (retained.hasSkippedSources()) {
-            skipped = Optional.of(made.otherModules().skipping(retained));
+            skipped = Optional.of(made.partialView().claims().skipping(retained));
         }
         return made;
     }
@@ -314,7 +314,7 @@ final class Compilation implements TaskListener {
         return checker.isPresent()
                 && attributed.values().stream()
                         .filter(file -> file.path().equals(finding.path()))
-                        .anyMatch(file -> checker.get().otherModules().reliesOnUnseenCode(finding, file));
+                        .anyMatch(file -> checker.get().partialView().claims().reliesOnUnseenCode(finding, file));
     }
 
     /** Returns the findings that are neither left to the plugin nor in the baseline. */

@@ -1,5 +1,6 @@
 package dev.fencing.java.checks;
 
+import dev.fencing.java.claims.ClaimTableChecks;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.ReportedEntryPoint;
 import dev.fencing.finding.Rule;
@@ -9,8 +10,6 @@ import dev.fencing.java.checks.paths.PathCheck;
 import dev.fencing.java.checks.paths.ThreadAdviceCheck;
 import dev.fencing.java.checks.paths.TriggeredWriterCheck;
 import dev.fencing.java.checks.paths.UnreadCodeCheck;
-import dev.fencing.java.claims.jobrows.WorkerCallCheck;
-import dev.fencing.java.claims.transactions.goals.WorkerFaults;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
 import dev.fencing.java.jobs.paths.Paths;
 import dev.fencing.java.jobs.paths.StoredStatements;
@@ -32,8 +31,7 @@ public final class CrossFileChecker {
     private final OtherDatabaseCheck otherDatabases;
     private final UnreadCodeCheck unreadCode;
     private final JobStartCheck jobStarts;
-    private final WorkerCallCheck workerCalls;
-    private final WorkerFaults workerFaults;
+    private final ClaimTableChecks claimTables;
     private final boolean followsPaths;
     private final Map<String, List<ReportedEntryPoint>> entryPoints = new TreeMap<>();
 
@@ -44,8 +42,7 @@ public final class CrossFileChecker {
             PathCheck pathCheck,
             UnreadCodeCheck unreadCode,
             JobStartCheck jobStarts,
-            WorkerCallCheck workerCalls,
-            WorkerFaults workerFaults,
+            ClaimTableChecks claimTables,
             boolean followsPaths) {
         this.graph = orm.graph();
         this.triggeredWriters = new TriggeredWriterCheck(orm, paths);
@@ -55,8 +52,7 @@ public final class CrossFileChecker {
         this.pathCheck = pathCheck;
         this.unreadCode = unreadCode;
         this.jobStarts = jobStarts;
-        this.workerCalls = workerCalls;
-        this.workerFaults = workerFaults;
+        this.claimTables = claimTables;
         this.followsPaths = followsPaths;
     }
 
@@ -80,13 +76,7 @@ public final class CrossFileChecker {
                 .flatMap(statements::executedIn)
                 .forEach(call -> findings.withdraw(Rule.UnverifiableSql, call));
         jobStarts.check(file, findings);
-        workerCalls.check(file, findings);
-        for (Member member : graph.members(file)) {
-            workerFaults
-                    .in(member)
-                    .forEach(each -> findings.addSevere(
-                            member, each.rule(), each.at().span(), each.table(), each.message(), each.fix()));
-        }
+        claimTables.checkWorkers(file, findings);
         return findings.result(local.allowances());
     }
 

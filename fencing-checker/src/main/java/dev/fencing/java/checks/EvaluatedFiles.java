@@ -63,7 +63,7 @@ public final class EvaluatedFiles {
     /** Treats the files outside a focus as if they had no writes. Call it before any file is evaluated. */
     public void limitTo(RecheckScope focus) {
         try {
-            skipped = focus.skippedFiles(program.proofs().model());
+            skipped = focus.skippedFiles(program.orm().graph(), program.claims());
         } catch (RuntimeException | StackOverflowError e) {
             // No file is skipped, and it is thrown again when the file at fault is checked.
         }
@@ -158,7 +158,7 @@ public final class EvaluatedFiles {
         // No SQL shows that these methods present an epoch.
         if (!program.declarations().claims().isEmpty()
                 && program.orm().graph().members(file).stream()
-                        .anyMatch(program.proofs().javaChecks()::areReachedFrom)) {
+                        .anyMatch(program.claims()::reachesCheckInJava)) {
             return Optional.of(member -> true);
         }
         boolean isNeeded = needsEveryFile.getAsBoolean() || fileChecker.isNeeded(file);
@@ -176,7 +176,7 @@ public final class EvaluatedFiles {
             LocalResult result = fileChecker.check(file, members, sql);
             if (!program.declarations().claims().isEmpty()
                     && (program.protocols().contributions() != before
-                            || program.proofs().model().sql().mayNameClaimTable(file))) {
+                            || program.claims().mayNameClaimTable(file))) {
                 inProtocols.add(file.path());
             }
             if (!result.isEmpty()) {

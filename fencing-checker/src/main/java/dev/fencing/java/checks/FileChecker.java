@@ -1,21 +1,17 @@
 package dev.fencing.java.checks;
 
+import dev.fencing.java.claims.ClaimTableChecks;
 import dev.fencing.java.budget.DiagnosticProperties;
 import dev.fencing.java.checks.entities.ChangeCheck;
 import dev.fencing.java.checks.entities.LostEditCheck;
 import dev.fencing.java.checks.entities.OrmWrites;
 import dev.fencing.java.checks.sql.ExecutedMessages;
-import dev.fencing.java.claims.jobrows.ClaimEntityCheck;
-import dev.fencing.java.claims.jobrows.LockedQueryCheck;
-import dev.fencing.java.claims.jobrows.RepeatedKeyCheck;
-import dev.fencing.java.claims.jobrows.RowStatementCheck;
 import dev.fencing.java.flow.queries.DeclaredSql;
 import dev.fencing.java.flow.state.AllowanceAnnotation;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.jobs.paths.UnexplainedCalls;
 import dev.fencing.java.jobs.summaries.MethodSummaries;
 import dev.fencing.java.libraries.Operation;
-import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.ProgramIndex;
 import dev.fencing.java.reporting.file.EvaluatedMember;
 import dev.fencing.java.reporting.file.FileFindings;
@@ -42,9 +38,7 @@ import java.util.stream.Collectors;
 public record FileChecker(
         ProgramContext program,
         UnexplainedCalls unexplained,
-        ClaimEntityCheck claimEntities,
-        LockedQueryCheck lockedQueries,
-        RepeatedKeyCheck repeatedKeys) {
+        ClaimTableChecks claimTables) {
 
     /** The results for a file, to which {@link CrossFileChecker} adds its findings. */
     public record LocalResult(
@@ -59,7 +53,7 @@ public record FileChecker(
 
     /** Whether a file must be checked even if none of its members has SQL. */
     boolean isNeeded(SourceFile file) {
-        return claimEntities.isNeeded(file);
+        return claimTables.areNeededFor(file);
     }
 
     boolean mayHaveUnexplainedCall(SourceFile file) {
@@ -70,12 +64,12 @@ public record FileChecker(
         FileEvaluator evaluator = new FileEvaluator(program, file, members);
         List<EvaluatedMember> evaluated = evaluator.read();
         if (evaluated.stream().noneMatch(member -> member.budget().isExhausted())) {
-            program.proofs().model().sql().evaluated(file, bodiesWithinBudget(evaluated));
+            program.claims().evaluated(file, bodiesWithinBudget(evaluated));
         }
         ExecutedMessages.unmark(bodiesWithinBudget(evaluated));
         FileContext context = FileContext.of(program, file);
         FileFindings findings = context.findings();
-        MemberChecker rules = new MemberChecker(program, context, sql);
+        MemberChecker rules = new MemberChecker(program, context, sql, claimTables);
         evaluated.forEach(member -> member.budget().attempt(() -> rules.check(member)));
 
         // The rules may have used up the budget of further members.
@@ -86,7 +80,7 @@ public record FileChecker(
         new DeclarationCheck(program.module(), program.declarations(), program.summaries(), writes)
                 .check(file, bodies, findings);
         new LostEditCheck(program.orm(), program.summaries(), writes, findings).check(file, bodies);
-        checkClaimTables(file, bodies, sql, findings);
+        claimTables.checkFile(file, bodies, () -> statements(bodies), sql, findings);
         evaluated.forEach(new BudgetCheck(program.demand(), findings)::check);
         DiagnosticProperties.record(() -> evaluated.stream()
                 .filter(EvaluatedMember::hasCode)
@@ -119,18 +113,6 @@ public record FileChecker(
                     .validate(new ProgramIndex.Known(file, type), program.declarations())
                     .forEach(findings::put);
         }
-    }
-
-    private void checkClaimTables(SourceFile file, List<MethodState> bodies, SqlRules sql, FileFindings findings) {
-        lockedQueries.check(file, bodies, findings);
-        RowStatementCheck rows = new RowStatementCheck(program.module(), sql, program.queries());
-        claimEntities.check(file, bodies, () -> statements(bodies), rows, findings);
-        if (!program.declarations().claims().isEmpty()) {
-            for (Member member : program.orm().graph().members(file)) {
-                rows.checkComparisons(member, program.proofs().javaChecks(), findings);
-            }
-        }
-        repeatedKeys.check(file, bodies, findings);
     }
 
     private static UnexplainedCalls.Statements statements(List<MethodState> bodies) {

@@ -36,7 +36,7 @@ public record FindingDetails(
             return finding;
         }
         return files.codeAt(finding, file)
-                .flatMap(code -> program.proofs().model().limitIn(code.member()))
+                .flatMap(code -> program.claims().limitIn(code.member()))
                 .map(finding::adding)
                 .orElse(finding);
     }

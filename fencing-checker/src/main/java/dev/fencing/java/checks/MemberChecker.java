@@ -1,5 +1,7 @@
 package dev.fencing.java.checks;
 
+import dev.fencing.java.claims.ClaimTableChecks;
+import dev.fencing.java.claims.ClaimMemberChecks;
 import dev.fencing.finding.Provenance;
 import dev.fencing.finding.Rule;
 import dev.fencing.java.checks.entities.EntityCheck;
@@ -14,9 +16,6 @@ import dev.fencing.java.checks.results.StaleInputCheck;
 import dev.fencing.java.checks.results.TestedWriteCheck;
 import dev.fencing.java.checks.results.UnlockedReadCheck;
 import dev.fencing.java.checks.sql.ComputedNames;
-import dev.fencing.java.claims.methods.ClaimMethodCheck;
-import dev.fencing.java.claims.results.KnownWork;
-import dev.fencing.java.claims.transactions.model.UntracedEpoch;
 import dev.fencing.java.flow.queries.DeclaredSql;
 import dev.fencing.java.flow.state.CallSite;
 import dev.fencing.java.flow.state.MethodState;
@@ -50,17 +49,16 @@ final class MemberChecker {
     private final FileContext context;
     private final Declarations declarations;
     private final MethodSummaries summaries;
-    private final ClaimMethodCheck claimMethods;
+    private final ClaimMemberChecks claims;
     private final CarriedEpochs epochs;
     private final RequiredEpochCheck requiredEpochs;
     private final FetchedClaimCheck fetchedClaims;
     private final UnlockedReadCheck unlockedReads;
     private final TestedWriteCheck testedWrites;
     private final StaleInputCheck staleInputs;
-    private final KnownWork knownWork;
     private final SqlUseSelector sqlUses;
 
-    MemberChecker(ProgramContext program, FileContext context, SqlRules checker) {
+    MemberChecker(ProgramContext program, FileContext context, SqlRules checker, ClaimTableChecks claimTables) {
         ProgramIndex module = program.module();
         this.program = program;
         this.context = context;
@@ -68,16 +66,14 @@ final class MemberChecker {
         this.summaries = program.summaries();
         this.sqlUses = new SqlUseSelector(program, context, checker);
         DeclaredSql declared = new DeclaredSql(module, program.mapperSql());
-        this.claimMethods = new ClaimMethodCheck(declared, declarations, program.queries(), summaries);
+        this.claims = claimTables.forMembers(declared);
         PresentedEpochs presented = PresentedEpochs.of(declared, summaries.sql());
         this.epochs = CarriedEpochs.of(module, presented);
-        this.requiredEpochs = new RequiredEpochCheck(
-                program.proofs().model(), presented, program.orm().scopes());
+        this.requiredEpochs = new RequiredEpochCheck(program.orm().graph(), program.claims(), presented, program.orm().scopes());
         this.fetchedClaims = FetchedClaimCheck.of(declared, summaries, epochs);
         this.unlockedReads = new UnlockedReadCheck(program.orm(), program.queries(), summaries);
         this.testedWrites =
                 new TestedWriteCheck(module, declarations, program.queries(), program.mapperSql(), summaries);
-        this.knownWork = new KnownWork(program.proofs().model(), program.orm());
         this.staleInputs = new StaleInputCheck(module, declarations, summaries);
     }
 
@@ -89,7 +85,7 @@ final class MemberChecker {
     private void check(Member member, MethodState body, ComputedNames names) {
         new EntityCheck(program.module(), declarations).updates(body);
         Set<SqlUse> counted = sqlUses.check(body, names);
-        claimMethods.check(body, context.findings());
+        claims.check(body, context.findings());
         body.problems().addAll(unlockedReads.check(body));
         requiredEpochs.checkUnfollowed(body);
         List<MethodState.Passed> passed = epochs.passedIn(member, body);
@@ -97,12 +93,8 @@ final class MemberChecker {
                 body,
                 Stream.concat(passed.stream(), requiredEpochs.unproved(body, passed).stream())
                         .filter(each -> !(each.source() instanceof Provenance.Other
-                                && claimMethods.isIssuedInMemory(body.file(), each.at())))
-                        .filter(each -> !UntracedEpoch.isAssumed(
-                                each.source(),
-                                body.file(),
-                                each.at(),
-                                program.proofs().model()))
+                                && claims.isIssuedInMemory(body.file(), each.at())))
+                        .filter(each -> !program.claims().isAssumedEpoch(each.source(), body.file(), each.at()))
                         .toList(),
                 summaries,
                 context.findings());
@@ -115,16 +107,15 @@ final class MemberChecker {
                         body,
                         new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction),
                         testedWrites,
-                        claimMethods.lastAcknowledgements(),
-                        knownWork));
+                        claims.lastResults()));
         for (Problem problem : body.problems()) {
             boolean elsewhere = problem.query().filter(this::readsOtherTables).isPresent();
             boolean unconcerned = problem.rule() == Rule.UnparsableSql
                     && !program.mentionsTable(SourceText.compact(context.file(), problem.at()));
             boolean needsNoCount = problem.rule() == Rule.FencedResultIgnored
                     && body.code().isEmpty()
-                    && (claimMethods.lastAcknowledgements().isAt(body, problem.at())
-                            || knownWork.isAssumedAbsent(problem.rule(), context.file(), problem.at()));
+                    && (claims.lastResults().isAt(body, problem.at())
+                            || claims.lastResults().isAssumedAt(problem.rule(), context.file(), problem.at()));
             if (elsewhere || unconcerned || needsNoCount) {
                 continue;
             }

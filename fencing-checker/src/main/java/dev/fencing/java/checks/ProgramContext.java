@@ -1,6 +1,6 @@
 package dev.fencing.java.checks;
 
-import dev.fencing.java.claims.transactions.goals.TransactionProofs;
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.java.flow.models.orm.EntityQueries;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
 import dev.fencing.java.jobs.summaries.MemberSelector;
@@ -32,7 +32,7 @@ public record ProgramContext(
         ProtocolCollector protocols,
         EntityQueries queries,
         MethodSummaries summaries,
-        TransactionProofs proofs,
+        ClaimAnalysis claims,
         MemberSelector demand,
         OrmAnalysis orm) {
 

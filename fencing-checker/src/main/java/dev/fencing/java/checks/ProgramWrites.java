@@ -3,7 +3,6 @@ package dev.fencing.java.checks;
 import dev.fencing.finding.NamedWrite;
 import dev.fencing.finding.Rule;
 import dev.fencing.finding.WriteSite;
-import dev.fencing.java.claims.transactions.model.AssumedCopies;
 import dev.fencing.java.flow.state.AllowanceAnnotation;
 import dev.fencing.java.jobs.paths.PathWrite;
 import dev.fencing.java.jobs.paths.StoredStatements;
@@ -139,8 +138,7 @@ public final class ProgramWrites {
                 && write.site()
                         .filter(site -> site.kind().equals("DIRTY CHECK"))
                         .isPresent()
-                && new AssumedCopies(program.proofs().model())
-                        .isChangedAt(member, write.at().span(), Rule.UnfencedWrite);
+                && program.claims().isAssumedCopy(member, write.at().span());
     }
 
     private List<PathWrite> executedIn(Member member) {

@@ -1,6 +1,7 @@
 package dev.fencing.java.checks;
 
-import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.ClaimAnalysis;
+import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.syntax.tree.SourceFile;
@@ -24,12 +25,12 @@ public record RecheckScope(List<Member> members, Set<String> selfContained, Set<
     /** Skips no file. */
     public static final RecheckScope NONE = new RecheckScope(List.of(), Set.of(), Set.of());
 
-    /** Returns the paths of the files that need not be evaluated, and tells the model that they name no claim table. */
-    Set<String> skippedFiles(TransactionModel model) {
+    /** Returns the paths of the files that need not be evaluated, and tells the proofs that they name no claim table. */
+    Set<String> skippedFiles(CallGraph graph, ClaimAnalysis claims) {
         if (selfContained.isEmpty()) {
             return Set.of();
         }
-        Links links = model.links();
+        Links links = Links.of(graph);
         Set<Member> callers = links.above(members.stream());
         Set<Member> onPaths = links.below(callers);
         Set<String> skipped = new HashSet<>(selfContained);
@@ -38,14 +39,14 @@ public record RecheckScope(List<Member> members, Set<String> selfContained, Set<
                 .map(RecheckScope::pathOf)
                 .filter(path -> !quiet.contains(path))
                 .forEach(skipped::remove);
-        for (SourceFile file : model.module().files()) {
+        for (SourceFile file : graph.module().files()) {
             if (skipped.contains(file.path()) || quiet.contains(file.path())) {
-                model.sql().evaluated(file, List.of());
+                claims.evaluated(file, List.of());
             }
         }
         // An assumption can turn a statement into a claim check, whose callers then have rules to keep.
         for (Member member : onPaths) {
-            if (skipped.contains(pathOf(member)) && model.effects().reachesCheck(member)) {
+            if (skipped.contains(pathOf(member)) && claims.reachesCheck(member)) {
                 skipped.remove(pathOf(member));
             }
         }

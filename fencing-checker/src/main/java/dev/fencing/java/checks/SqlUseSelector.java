@@ -74,7 +74,7 @@ final class SqlUseSelector {
                 context.transactions(),
                 saves,
                 context.jobFence(),
-                program.proofs().model(),
+                program.claims(),
                 false);
         this.threadSql = new JobSqlCheck(program.orm(), sqlCheck, inFile, context.writes());
         this.messages = new MessageStrings(module);

@@ -6,7 +6,6 @@ import dev.fencing.finding.Rule;
 import dev.fencing.finding.Severity;
 import dev.fencing.java.budget.Budget;
 import dev.fencing.java.claims.fixes.AssumptionFixes;
-import dev.fencing.java.claims.transactions.Gap;
 import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
 import dev.fencing.java.program.assumptions.Assumptions;
@@ -149,7 +148,7 @@ public final class AssumptionTrial {
         for (Finding other : appeared) {
             if (areRelated(membersOf(finding, graph), membersOf(other, graph))) {
                 String place = membersOf(other, graph).stream()
-                        .map(Gap::name)
+                        .map(Member::sourceName)
                         .findFirst()
                         .orElse(other.path());
                 // The other step alone would bring this error back.
@@ -249,10 +248,10 @@ public final class AssumptionTrial {
                 .toList();
         String list = String.join(", ", premises);
         if (Trees.hasAnnotation(member.method().annotations(), "FencingAssumption")) {
-            return "Then add " + list + " to the @FencingAssumption of " + Gap.name(member) + ".";
+            return "Then add " + list + " to the @FencingAssumption of " + member.sourceName() + ".";
         }
         String array = member.in().file().isKotlin() ? "[" + list + "]" : premises.size() > 1 ? "{" + list + "}" : list;
-        return "Then annotate " + (member.isConstructor() ? member.in().type().name() : Gap.name(member))
+        return "Then annotate " + (member.isConstructor() ? member.in().type().name() : member.sourceName())
                 + " with @FencingAssumption(premises = " + array + ", reason = \"…\").";
     }
 

@@ -1,6 +1,5 @@
 package dev.fencing.java.claims;
 
-import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.FaultKind;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Indirection;
@@ -19,7 +18,6 @@ import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.java.values.Callee;
 import dev.fencing.sql.tables.Declarations;
-import dev.fencing.sql.tables.FencedTable;
 import dev.fencing.sql.tables.TableName;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides, for requests and for all rules of claim tables, what javac leaves to the plugin in a build with several
+ * Decides, for all rules of claim tables, what javac leaves to the plugin in a build with several
  * modules. A finding stands if it needs no other code, or if one way to it is wholly in view.
  *
  * <pre>{@code
@@ -39,22 +37,20 @@ import java.util.stream.Stream;
  * <p>Leaving a finding to the plugin does not accept the code, because the plugin reads all modules and decides it
  * again.
  */
-public final class PartialView {
+public final class ClaimsOutOfView {
 
     private final TransactionModel model;
     private final Declarations tables;
     private final Fixpoint<Member, Boolean> leavesView = new Fixpoint<>(this::leavesView);
 
-    public PartialView(TransactionModel model, Declarations tables) {
+    ClaimsOutOfView(TransactionModel model, Declarations tables) {
         this.model = model;
         this.tables = tables;
     }
 
     /** Whether a body, a mapper file or a caller that javac cannot read may show the code to be correct. */
     public boolean mayRefute(Finding finding, SourceFile file) {
-        if (mayBeOfRequests(finding) || finding.faultKind() == FaultKind.UNCLEAR_INJECTION) {
-            return true;
-        } else if (!usesOwnClaims()) {
+        if (!usesOwnClaims()) {
             return false;
         } else if (needsPlugin(finding)) {
             return true;
@@ -95,16 +91,6 @@ public final class PartialView {
     /** Returns the same decision for the files that an incremental compilation skips. */
     public SkippedSources skipping(SkippedSources.Classes skipped) {
         return new SkippedSources(model, tables, this, skipped);
-    }
-
-    /** A method without a caller in this module may be one that only the handlers of a later module call. */
-    private boolean mayBeOfRequests(Finding finding) {
-        List<CallPaths.Entry> entries =
-                finding.evidence().paths().map(CallPaths::entries).orElse(List.of());
-        Optional<FencedTable> table = finding.table().map(Names::table).flatMap(tables::fenced);
-        return table.filter(FencedTable::requestsMayWrite).isPresent()
-                && !entries.isEmpty()
-                && entries.stream().allMatch(each -> each.uncalled() && each.origin() != CallPaths.Origin.JOB);
     }
 
     static boolean needsPlugin(Finding finding) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides what javac leaves to the plugin when it compiles only some files of a module, as in an IDE. The other files
- * are then out of view, like {@link PartialView}. But their class files show what they use, so a method that nothing
+ * are then out of view, like {@link ClaimsOutOfView}. But their class files show what they use, so a method that nothing
  * calls keeps its errors. So does a statement that is wrong whoever runs it.
  */
 public final class SkippedSources {
@@ -41,11 +41,11 @@ public final class SkippedSources {
 
     private final TransactionModel model;
     private final Declarations tables;
-    private final PartialView others;
+    private final ClaimsOutOfView others;
     private final Classes skipped;
     private final Fixpoint<Member, Member> skippedCallees = new Fixpoint<>(this::skippedCallees);
 
-    SkippedSources(TransactionModel model, Declarations tables, PartialView others, Classes skipped) {
+    SkippedSources(TransactionModel model, Declarations tables, ClaimsOutOfView others, Classes skipped) {
         this.model = model;
         this.tables = tables;
         this.others = others;
@@ -55,7 +55,7 @@ public final class SkippedSources {
     /** Whether a body or a caller in a skipped file may show the code to be correct. */
     public boolean mayRefute(Finding finding, SourceFile file) {
         // A reaper or a cancel relies on the worker's statements, although neither calls the other.
-        if (PartialView.needsPlugin(finding) || finding.faultKind() == FaultKind.OTHER_STATEMENT) {
+        if (ClaimsOutOfView.needsPlugin(finding) || finding.faultKind() == FaultKind.OTHER_STATEMENT) {
             return true;
         } else if (finding.faultKind() == FaultKind.UNCLEAR_INJECTION) {
             // A skipped file may declare the bean that Spring prefers.

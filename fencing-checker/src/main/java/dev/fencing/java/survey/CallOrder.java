@@ -12,7 +12,6 @@ import dev.fencing.java.libraries.TransactionApis;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.java.syntax.tree.Statement;
@@ -132,7 +131,7 @@ final class CallOrder implements StatementOrder {
 
     @Override
     public Set<String> jobs(SurveyedStatement statement) {
-        return running(statement).map(job -> PathMessages.name(job.member())).collect(Collectors.toSet());
+        return running(statement).map(job -> job.member().sourceName()).collect(Collectors.toSet());
     }
 
     Stream<JobList.Job> running(SurveyedStatement statement) {

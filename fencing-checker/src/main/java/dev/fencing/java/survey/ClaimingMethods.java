@@ -5,7 +5,6 @@ import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.EpochTypes;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.Names;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.sqlrules.survey.InferredTable;
 import dev.fencing.sqlrules.survey.SurveyedStatement;
 import java.util.List;
@@ -35,7 +34,7 @@ record ClaimingMethods(CallGraph graph, CallOrder order) {
                         .flatMap(own -> workers.isEmpty() || returnsRows(claim)
                                 ? Stream.of(own)
                                 : returningClaim(own, workers).stream()))
-                .map(PathMessages::name)
+                .map(Member::sourceName)
                 .distinct()
                 .toList();
     }
@@ -46,7 +45,7 @@ record ClaimingMethods(CallGraph graph, CallOrder order) {
                 .filter(claim -> !returnsRows(claim))
                 .flatMap(this::declaring)
                 .filter(each -> !each.hasBody() && EpochTypes.returnsAtMostCount(each))
-                .map(PathMessages::name)
+                .map(Member::sourceName)
                 .toList();
     }
 

@@ -10,7 +10,6 @@ import dev.fencing.java.program.mapping.VersionedEntities;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.NameIndex.Mention;
 import dev.fencing.java.program.resolve.Names;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.SourceFile;
 import dev.fencing.java.syntax.tree.Span;
@@ -91,7 +90,7 @@ final class EntityStatements {
                                 new SurveyedStatement.Source(
                                         file.path(),
                                         run.span().start(),
-                                        PathMessages.name(member),
+                                        member.sourceName(),
                                         file.written(run.span())),
                                 run.stores(),
                                 run.kind() == SurveyedStatement.Kind.INSERT

@@ -242,7 +242,7 @@ final class JobList {
                     add(new Job(
                             callee,
                             Form.DISPATCHED,
-                            RUN_BY + PathMessages.name(entry),
+                            RUN_BY + entry.sourceName(),
                             protection(callee, job.protection()),
                             code -> true));
                     run.jobs().add(callee);

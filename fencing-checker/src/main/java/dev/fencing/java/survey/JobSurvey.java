@@ -19,7 +19,6 @@ import dev.fencing.java.jobs.paths.PathStep;
 import dev.fencing.java.jobs.paths.Paths;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.Member;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.survey.JobList.Run;
 import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.sql.tables.TableName;
@@ -160,7 +159,7 @@ public final class JobSurvey {
                 .distinct()
                 .toList();
         return new SurveyedJob(
-                PathMessages.name(entry),
+                entry.sourceName(),
                 run.job().kind(),
                 entry.in().file().path(),
                 entry.method().span().start(),
@@ -330,7 +329,7 @@ public final class JobSurvey {
     }
 
     private static List<String> names(Collection<Member> members) {
-        return members.stream().map(PathMessages::name).distinct().toList();
+        return members.stream().map(Member::sourceName).distinct().toList();
     }
 
     private List<Run> allRuns() {

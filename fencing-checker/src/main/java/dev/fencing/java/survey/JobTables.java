@@ -13,7 +13,6 @@ import dev.fencing.java.program.resolve.Names;
 import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 import dev.fencing.java.program.resolve.StaticType;
 import dev.fencing.java.program.types.Usages;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.survey.CallOrder.Site;
 import dev.fencing.java.syntax.scope.BodySyntax;
 import dev.fencing.java.syntax.tree.Expression;
@@ -155,7 +154,7 @@ final class JobTables {
                                 .orElse((name, position) -> StoredValue.UNKNOWN))
                 .write(
                         update,
-                        first.map(site -> PathMessages.name(site.member())).orElse(""),
+                        first.map(site -> site.member().sourceName()).orElse(""),
                         Stream.concat(built.stream(), first.stream().flatMap(site -> timesComparedBefore(site, update)))
                                 .toList());
         if (update.table().isEmpty()) {
@@ -345,7 +344,7 @@ final class JobTables {
         return new SurveyedStatement.Source(
                 member.in().file().path(),
                 at.start(),
-                PathMessages.name(member),
+                member.sourceName(),
                 member.method().name());
     }
 

@@ -6,7 +6,6 @@ import dev.fencing.java.jobs.entities.OrmAnalysis;
 import dev.fencing.java.jobs.execution.JobCode;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.Member;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.survey.CallOrder.Site;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Span;
@@ -85,7 +84,7 @@ final class StepActors {
     private SurveyedStatement statement(JobStep step) {
         List<Site> sites =
                 member(step).map(each -> tables.uses(each, span(each, step))).orElse(List.of());
-        String method = sites.isEmpty() ? "" : PathMessages.name(sites.get(0).member());
+        String method = sites.isEmpty() ? "" : sites.get(0).member().sourceName();
         SurveyedStatement statement = new SurveyedStatement(
                 SurveyedStatement.Kind.UPDATE,
                 new SurveyedStatement.Source(step.path(), 0, method, ""),

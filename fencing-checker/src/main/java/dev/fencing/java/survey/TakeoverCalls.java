@@ -1,7 +1,6 @@
 package dev.fencing.java.survey;
 
 import dev.fencing.java.program.resolve.Member;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.sqlrules.survey.InferredTable;
 import dev.fencing.sqlrules.survey.SurveyedStatement;
 import java.util.Comparator;
@@ -37,14 +36,14 @@ record TakeoverCalls(CallOrder order) {
         return methods.filter(each -> !each.isConstructor() && !each.method().isPrivate())
                 .min(Comparator.comparingInt(
                                 (Member each) -> each.method().parameters().size())
-                        .thenComparing(each -> PathMessages.name(each)));
+                        .thenComparing(each -> each.sourceName()));
     }
 
     private static String action(Optional<Member> method) {
         if (method.isEmpty()) {
             return "() -> …";
         }
-        String name = PathMessages.name(method.get());
+        String name = method.get().sourceName();
         String call = Character.toLowerCase(name.charAt(0)) + name.substring(1);
         return method.get().method().parameters().isEmpty() ? call.replace(".", "::") : "() -> " + call + "(…)";
     }

@@ -12,7 +12,6 @@ import dev.fencing.java.jobs.counters.EpochSources.Counter;
 import dev.fencing.java.jobs.counters.EpochSources.Source;
 import dev.fencing.java.jobs.execution.FencedJobMethods;
 import dev.fencing.java.jobs.execution.MemberRoles;
-import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
 import dev.fencing.java.jobs.paths.PoolTracer;
 import dev.fencing.java.libraries.KotlinLibrary;
 import dev.fencing.java.program.calls.CallGraph;
@@ -111,7 +110,7 @@ public final class CounterCheck {
     private static ReportedEntryPoint entryPoint(FencedTable table, Member worker) {
         return new ReportedEntryPoint(
                 table.name().toString(),
-                KotlinLibrary.sourceName(CodeSummaryBuilder.fullName(worker)),
+                KotlinLibrary.sourceName(worker.fullName()),
                 "worker that takes a claim",
                 ReportedEntryPoint.Status.FENCED,
                 worker.in().file().path(),

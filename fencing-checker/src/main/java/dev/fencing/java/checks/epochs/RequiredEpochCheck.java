@@ -1,9 +1,9 @@
 package dev.fencing.java.checks.epochs;
 
+import dev.fencing.java.claims.ClaimAnalysis;
+import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.finding.Provenance;
 import dev.fencing.finding.Rule;
-import dev.fencing.java.claims.transactions.model.TransactionModel;
-import dev.fencing.java.claims.transactions.model.UntracedEpoch;
 import dev.fencing.java.flow.evaluation.EpochResults;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.flow.state.Problem;
@@ -18,7 +18,6 @@ import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.NameIndex.Mention;
 import dev.fencing.java.program.resolve.StaticType;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.java.syntax.tree.Trees;
@@ -35,7 +34,7 @@ import java.util.function.Predicate;
  * {@code EpochNotFromClaim} only if it is known not to be the claim's. If its origin is merely lost, it is
  * {@code UnverifiableEpoch}.
  */
-public record RequiredEpochCheck(TransactionModel model, PresentedEpochs presented, CallContexts contexts) {
+public record RequiredEpochCheck(CallGraph graph, ClaimAnalysis claims, PresentedEpochs presented, CallContexts contexts) {
 
     /** Returns the required epochs that are not proved to be the claim's, apart from those that are already judged. */
     public List<MethodState.Passed> unproved(MethodState body, List<MethodState.Passed> judged) {
@@ -78,26 +77,26 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
         boolean mayBeForOther = (required.isGeneric(body) || required.isConstant(body.typed()))
                 && (!requirements.leadTo(certain, presents) || body.typed().mayRunOther(required.call(), any -> true));
         boolean isOther =
-                required.source().isForeign() || UntracedEpoch.isOther(new Mention(member, required.argument()), model);
+                required.source().isForeign() || claims.isOtherEpoch(new Mention(member, required.argument()));
         return Optional.of(
                 isOther && !mayBeForOther && !body.place().claims() ? required.source() : new Provenance.Unknown());
     }
 
     /** A method that does not present its epoch may still store it, for other code to present. */
     private boolean mayStore(EpochRequirements.MethodParameter marked) {
-        TypedBody body = model.graph().body(marked.method());
+        TypedBody body = graph.body(marked.method());
         boolean isUnused = marked.method().hasBody()
                 && body.syntax().uses(marked.declaration()).isEmpty();
-        return !isUnused && !presented.isReaper(model.callee(marked.method()), marked.position());
+        return !isUnused && !presented.isReaper(graph.module().methods().callee(marked.method()), marked.position());
     }
 
     private boolean isLeftToCallers(Member member, Expression value) {
-        return model.graph().parameter(new Mention(member, value)) >= 0
+        return graph.parameter(new Mention(member, value)) >= 0
                 && !member.isConstructor()
-                && !model.graph().body(member).syntax().isReassigned(value)
-                && !model.graph().callers(member).isEmpty()
-                && !EntryPoints.of(model.graph()).isCalledByFramework(member)
-                && !EpochRequirements.of(model.graph().module()).hasUncheckedCallers(member);
+                && !graph.body(member).syntax().isReassigned(value)
+                && !graph.callers(member).isEmpty()
+                && !EntryPoints.of(graph).isCalledByFramework(member)
+                && !EpochRequirements.of(graph.module()).hasUncheckedCallers(member);
     }
 
     /**
@@ -123,7 +122,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
     private void checkUnknownReceiver(MethodState body, Expression call) {
         for (Member target : EpochRequirements.of(body.module()).named(Trees.methodOf(call))) {
             if (mayRun(body, body.syntax().asCall(call), target)) {
-                String message = "This call may run " + PathMessages.name(target)
+                String message = "This call may run " + target.sourceName()
                         + ", but its epoch and its result are not checked, because the type of its receiver is unknown.";
                 String fix = "Assign the receiver to a variable with a declared type.";
                 body.problems().add(new Problem(Rule.UnverifiableEpoch, call.span(), message, fix).severe());
@@ -135,7 +134,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
     private boolean mayRun(MethodState body, Expression.Call call, Member method) {
         boolean mayBeOwn = body.callees().calledOn(call).isAny()
                 || mayBeElement(body, call, method.className())
-                || model.calleesAt(body.types().member(), call).anyMatch(method::equals);
+                || Links.of(graph).calleesAt(body.types().member(), call).anyMatch(method::equals);
         return mayBeOwn
                 && !method.in().isSame(body.place().in())
                 && !method.method().isPrivate()
@@ -154,7 +153,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
     }
 
     private boolean holds(StaticType container, String className) {
-        CallGraph graph = model.graph();
+        
         return container.arguments().stream()
                 .anyMatch(each ->
                         (graph.isApplication(each.name()) && graph.module().isSubtype(className, each.name()))
@@ -163,7 +162,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
 
     private void checkCallers(MethodState body, EpochRequirements.MethodParameter marked) {
         Member member = marked.method();
-        CallGraph graph = model.graph();
+        
         boolean isCalledByContainer = member.isConstructor()
                 ? Components.of(graph).contains(member.className())
                         && graph.callers(member).isEmpty()
@@ -182,7 +181,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
             for (MethodState.RequiredEpoch required : calling.requiredEpochs()) {
                 origin(calling, required, marked::equals)
                         .map(source -> source instanceof Provenance.Other other
-                                ? new Provenance.Other(other.what() + " in " + PathMessages.name(caller))
+                                ? new Provenance.Other(other.what() + " in " + caller.sourceName())
                                 : source)
                         .ifPresent(source -> body.passEpoch(
                                 member.method().name(), marked.declaration().span(), source));
@@ -191,7 +190,7 @@ public record RequiredEpochCheck(TransactionModel model, PresentedEpochs present
     }
 
     private boolean callsInto(TypedBody caller, EpochRequirements.MethodParameter marked) {
-        EpochRequirements requirements = EpochRequirements.of(model.graph().module());
+        EpochRequirements requirements = EpochRequirements.of(graph.module());
         return caller.syntax().calls().stream()
                 .anyMatch(call -> requirements.leadTo(requirements.at(caller, call), marked::equals));
     }

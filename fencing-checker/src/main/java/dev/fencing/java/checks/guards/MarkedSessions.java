@@ -11,7 +11,6 @@ import dev.fencing.java.jobs.execution.Placements;
 import dev.fencing.java.jobs.execution.Placements.Placement;
 import dev.fencing.java.jobs.execution.ProxyPassage;
 import dev.fencing.java.jobs.execution.ProxyTracer;
-import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
 import dev.fencing.java.libraries.FencingRuntime;
 import dev.fencing.java.libraries.KotlinLibrary;
 import dev.fencing.java.libraries.ThreadTransactions;
@@ -84,7 +83,7 @@ public final class MarkedSessions implements UnmarkedWriters {
                                 epochIsEnough))
                 .findFirst()
                 .map(member -> new Writer(
-                        KotlinLibrary.sourceName(CodeSummaryBuilder.fullName(member)),
+                        KotlinLibrary.sourceName(member.fullName()),
                         member.in().file().path(),
                         member.in().file().path().equals(site.path())
                                 ? site.start()

@@ -15,7 +15,6 @@ import dev.fencing.java.program.calls.FrameworkCalls;
 import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.reporting.fixes.HandOffAdvice;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
@@ -52,7 +51,7 @@ record AfterCommitCheck(CallGraph graph, JobStarts starts, SpringModel spring) {
 
     private Problem problem(Span at, Start start) {
         String job =
-                start.call().map(name -> name + " in ").orElse("The @FencedJob ") + PathMessages.name(start.member());
+                start.call().map(name -> name + " in ").orElse("The @FencedJob ") + start.member().sourceName();
         String message = job + " starts after a commit, while that transaction is still bound to the thread."
                 + " It throws IllegalStateException, and its work is lost.";
         return new Problem(Rule.JobInTransaction, at, message, fix(start));
@@ -65,6 +64,6 @@ record AfterCommitCheck(CallGraph graph, JobStarts starts, SpringModel spring) {
         Member job = start.member();
         boolean hasTransaction =
                 !new FencedJobMethods(graph).keepsTransactions(job) || new DeclaredTransactions(graph).opens(job);
-        return "Give " + PathMessages.name(job) + " " + HandOffAdvice.suspending(hasTransaction) + ".";
+        return "Give " + job.sourceName() + " " + HandOffAdvice.suspending(hasTransaction) + ".";
     }
 }

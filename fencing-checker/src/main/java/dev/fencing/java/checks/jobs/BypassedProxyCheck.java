@@ -11,7 +11,6 @@ import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.NameIndex.Mention;
 import dev.fencing.java.reporting.file.FileFindings;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Annotation;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Span;
@@ -100,11 +99,11 @@ final class BypassedProxyCheck {
             return;
         }
         boolean isError = found.isCertain() && !orm.scopes().isFenced(member, call);
-        String origin = PathMessages.name(found.origin().member());
+        String origin = found.origin().member().sourceName();
         Mention place = reportedAt(found);
-        String caller = place.member().equals(member) ? "This call" : PathMessages.name(member);
+        String caller = place.member().equals(member) ? "This call" : member.sourceName();
         String message =
-                caller + (found.isCertain() ? " runs" : " may run") + " the @FencedJob " + PathMessages.name(job)
+                caller + (found.isCertain() ? " runs" : " may run") + " the @FencedJob " + job.sourceName()
                         + " on an object from " + origin + ", which has no proxy. The job then runs without its lease";
         String fix = Trees.isThis(found.origin().at())
                 ? "Do not pass this in " + origin + ". Let Spring inject the bean into the code that runs it."
@@ -131,7 +130,7 @@ final class BypassedProxyCheck {
 
     private void checkQuartz(Member job, Annotation annotation, FileFindings findings) {
         new QuartzFactories(graph, job).withoutProxy().ifPresent(found -> {
-            String message = "The Quartz scheduler of " + PathMessages.name(found.setUp())
+            String message = "The Quartz scheduler of " + found.setUp().sourceName()
                     + " creates its jobs without a proxy. There, this @FencedJob runs without its lease";
             String fix =
                     "Give the SchedulerFactoryBean Spring's own factory, with setJobFactory(new SpringBeanJobFactory()).";
@@ -152,7 +151,7 @@ final class BypassedProxyCheck {
             if (!orm.scopes().isChecked(site.caller())
                     && Trees.isItself(graph.body(site.caller()).receiver(site.call()))
                     && !orm.scopes().isFenced(site.caller(), site.call())) {
-                String message = PathMessages.name(site.caller())
+                String message = site.caller().sourceName()
                         + " bypasses the proxy of this @FencedJob, which then runs without its lease";
                 String fix = "Move the job to another bean, and call it from here.";
                 report(job, job, annotation.span(), paths.tables(job), message, fix, findings);
@@ -173,7 +172,7 @@ final class BypassedProxyCheck {
                 .computeIfAbsent(new Call(member, call.span().start()), key -> new ArrayList<>())
                 .add(job.in().file().path());
         boolean fenced = orm.scopes().isFenced(member, call);
-        String message = "This call bypasses the proxy of the @FencedJob " + PathMessages.name(job)
+        String message = "This call bypasses the proxy of the @FencedJob " + job.sourceName()
                 + ", which then runs without its lease";
         String fix = fenced
                 ? "Move what both jobs do into another method, and call that."

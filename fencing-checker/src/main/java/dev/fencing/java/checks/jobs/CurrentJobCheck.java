@@ -255,7 +255,7 @@ record CurrentJobCheck(CallGraph graph) {
         Fix fix = isRequest
                 ? Fix.of("Give the request a @NonJobWriter method that leaves the epoch column unchanged.")
                 : new JobAdvice(graph).takeLease(start);
-        return new Problem(rule, call.span(), PathMessages.name(start) + effect, fix.text())
+        return new Problem(rule, call.span(), start.sourceName() + effect, fix.text())
                 .severe()
                 .in(member.in().file())
                 .withFix(FixKind.GET_CLAIM, fix);

@@ -1,6 +1,6 @@
 package dev.fencing.java.checks.jobs;
 
-import dev.fencing.java.claims.transactions.model.TransactionModel;
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.java.flow.models.orm.PersistenceContextCalls;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
 import dev.fencing.java.jobs.execution.FencedJobMethods;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the changes that Hibernate never writes, because the entity is detached and nothing merges it. */
-record DetachedEntities(OrmAnalysis orm, WritingCode effects, TransactionModel transactions) {
+record DetachedEntities(OrmAnalysis orm, WritingCode effects, ClaimAnalysis claims) {
 
     /**
      * Whether a job changes entities in a member outside any transaction, and saves none. A repository has then closed
@@ -31,8 +31,7 @@ record DetachedEntities(OrmAnalysis orm, WritingCode effects, TransactionModel t
         return new FencedJobMethods(graph).keepsTransactions(job)
                 && Links.of(graph).to(job).isEmpty()
                 && !HandlerMethods.of(graph).contains(job)
-                && !transactions.mayBegin(member)
-                && !transactions.mayBeInTransaction(member)
+                && !claims.mayUseTransaction(member)
                 // Saving another entity may cascade to this one.
                 && effects.below(List.of(job)).stream()
                         .allMatch(each -> each.saves().isEmpty());

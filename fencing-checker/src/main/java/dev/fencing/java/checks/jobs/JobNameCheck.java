@@ -6,7 +6,6 @@ import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.Names;
 import dev.fencing.java.reporting.fixes.NameParts;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Parameter;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +46,7 @@ record JobNameCheck(CallGraph graph) {
     }
 
     private static Optional<Problem> problem(JobSettings job, String reason, String part, String replacement) {
-        String message = "Each call of " + PathMessages.name(job.member()) + " throws, because " + reason + ".";
+        String message = "Each call of " + job.member().sourceName() + " throws, because " + reason + ".";
         String fix = "Replace " + part + " with " + replacement + "." + RENAMING;
         return Optional.of(new Problem(Rule.LostWork, job.span(), message, fix).severe());
     }

@@ -1,7 +1,7 @@
 package dev.fencing.java.checks.jobs;
 
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.finding.Rule;
-import dev.fencing.java.claims.transactions.model.TransactionModel;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
 import dev.fencing.java.jobs.execution.FencedJobMethods;
@@ -58,17 +58,17 @@ public final class JobStartCheck {
     private final boolean hasWriters;
     private final boolean isNeeded;
 
-    public JobStartCheck(OrmAnalysis orm, Paths paths, MethodWrites writes, TransactionModel transactions) {
+    public JobStartCheck(OrmAnalysis orm, Paths paths, MethodWrites writes, ClaimAnalysis claims) {
         this.orm = orm;
         this.paths = paths;
         this.graph = orm.graph();
         this.jobs = new FencedJobMethods(graph);
         this.starts = new JobStarts(graph);
         this.proxies = new BypassedProxyCheck(orm, paths, starts);
-        this.lostUpdates = new LostUpdateCheck(orm, paths, writes, transactions);
+        this.lostUpdates = new LostUpdateCheck(orm, paths, writes, claims);
         this.lostWork = new LostWorkCheck(graph);
         this.merged = new MergedTransactionsCheck(graph);
-        this.afterCommit = new AfterCommitCheck(graph, starts, transactions.spring());
+        this.afterCommit = new AfterCommitCheck(graph, starts, claims.spring());
         this.hasWriters =
                 graph.module().files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
         // A module can start another module's job without naming the runtime.
@@ -122,7 +122,7 @@ public final class JobStartCheck {
                 .flatMap(Optional::stream)
                 .forEach(problem -> findings.put(problem.in(member.in().file())));
         new InvalidJobCheck(graph, job).refusal().ifPresent(refusal -> {
-            String message = "The @FencedJob " + PathMessages.name(member)
+            String message = "The @FencedJob " + member.sourceName()
                     + " stops the application at startup, because " + refusal.reason();
             Set<FencedTable> tables = paths.tables(member).isEmpty() ? withPredicate(member) : paths.tables(member);
             Rule rule = refusal.isCertain() ? Rule.InvalidJob : Rule.UnproxiedJob;
@@ -158,7 +158,7 @@ public final class JobStartCheck {
                 .filter(job.method().annotations()::contains)
                 .map(Annotation::span)
                 .orElse(job.method().span());
-        String message = "The @FencedJob " + PathMessages.name(job) + " takes no lease, because the application "
+        String message = "The @FencedJob " + job.sourceName() + " takes no lease, because the application "
                 + application + " lacks the runtime outside its tests.";
         String fix = "Add the dependency dev.fencing:fencing-runtime-core to that application.";
         findings.put(
@@ -174,7 +174,7 @@ public final class JobStartCheck {
         boolean isWarning =
                 SpringPresence.of(graph).isAbsent(job) || !paths.tables(job).isEmpty();
         String message =
-                "No proxy can intercept the @FencedJob " + PathMessages.name(job) + ", so it never takes its lease";
+                "No proxy can intercept the @FencedJob " + job.sourceName() + ", so it never takes its lease";
         String fix = OrmMessages.allowProxy(job, graph);
         Set<FencedTable> tables = isWarning ? Set.of() : withPredicate(job);
         if (!isWarning && tables.isEmpty() && !jobs.isOfMigration(job)) {
@@ -192,8 +192,8 @@ public final class JobStartCheck {
         Member member = body.member();
         boolean here = start.member().equals(member);
         String job = start.call()
-                .map(name -> name + (here ? "" : " in " + PathMessages.name(start.member())))
-                .orElse("The @FencedJob " + PathMessages.name(start.member()));
+                .map(name -> name + (here ? "" : " in " + start.member().sourceName()))
+                .orElse("The @FencedJob " + start.member().sourceName());
         String transaction = switch (opener) {
             case METHOD_ANNOTATION -> "the transaction of this @Transactional method";
             case CLASS_ANNOTATION -> "the transaction that @Transactional on the class opens";

@@ -1,11 +1,11 @@
 package dev.fencing.java.checks.jobs;
 
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Fix;
 import dev.fencing.finding.Rule;
 import dev.fencing.java.budget.Worklist;
-import dev.fencing.java.claims.transactions.model.TransactionModel;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.entities.EntityChanges;
 import dev.fencing.java.jobs.entities.EntityChanges.Site;
@@ -33,7 +33,6 @@ import dev.fencing.java.reporting.earlier.EarlierPlaces;
 import dev.fencing.java.reporting.file.FileFindings;
 import dev.fencing.java.reporting.file.MethodWrites;
 import dev.fencing.java.reporting.fixes.OrmMessages;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.tables.FencedTable;
@@ -67,11 +66,11 @@ final class LostUpdateCheck {
     private final Map<FencedTable, List<Member>> requests = new HashMap<>();
     private @Nullable Set<Member> aboveWriters;
 
-    LostUpdateCheck(OrmAnalysis orm, Paths paths, MethodWrites writes, TransactionModel transactions) {
+    LostUpdateCheck(OrmAnalysis orm, Paths paths, MethodWrites writes, ClaimAnalysis claims) {
         this.paths = paths;
         this.writes = writes;
         this.effects = new WritingCode(orm, writes);
-        this.detached = new DetachedEntities(orm, effects, transactions);
+        this.detached = new DetachedEntities(orm, effects, claims);
         this.orm = orm;
         this.graph = orm.graph();
         this.throughWriters = orm.changes().throughWriters();
@@ -255,7 +254,7 @@ final class LostUpdateCheck {
                 Optional.of(table.name().toString()),
                 "A job changes this " + name + " without a lock or a version, so it undoes what the "
                         + (requests(table).contains(writer) ? "request handler " : "@NonJobWriter ")
-                        + PathMessages.name(writer) + " commits between the job's read and its write.",
+                        + writer.sourceName() + " commits between the job's read and its write.",
                 Optional.empty());
     }
 }

@@ -13,7 +13,6 @@ import dev.fencing.java.program.resolve.ProgramIndex.Known;
 import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 import dev.fencing.java.program.types.Usages;
 import dev.fencing.java.reporting.fixes.JobAdvice;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.scope.SourceText;
 import dev.fencing.java.syntax.tree.Expression;
 import java.util.Optional;
@@ -168,6 +167,6 @@ final class LostWorkCheck {
 
     private static Optional<Problem> problem(JobSettings job, String message, String fix) {
         return Optional.of(new Problem(
-                Rule.LostWork, job.span(), "The @FencedJob " + PathMessages.name(job.member()) + " " + message, fix));
+                Rule.LostWork, job.span(), "The @FencedJob " + job.member().sourceName() + " " + message, fix));
     }
 }

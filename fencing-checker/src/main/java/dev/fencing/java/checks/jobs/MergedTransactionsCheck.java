@@ -6,7 +6,6 @@ import dev.fencing.java.jobs.execution.DeclaredTransactions;
 import dev.fencing.java.jobs.execution.TransactionLoops;
 import dev.fencing.java.jobs.execution.TransactionLoops.Commit;
 import dev.fencing.java.program.calls.CallGraph;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
 
@@ -25,14 +24,14 @@ record MergedTransactionsCheck(CallGraph graph) {
 
     private static Problem problem(Span at, Commit commit) {
         String transaction = switch (commit.kind()) {
-            case METHOD -> "run of the @Transactional method " + PathMessages.name(commit.opener());
+            case METHOD -> "run of the @Transactional method " + commit.opener().sourceName();
             case TEMPLATE -> "run of a TransactionTemplate";
         };
         return new Problem(
                 Rule.MergedTransactions,
                 at,
                 "This job runs in one transaction, so the loop in "
-                        + PathMessages.name(commit.loop().orElseThrow()) + " no longer commits each " + transaction
+                        + commit.loop().orElseThrow().sourceName() + " no longer commits each " + transaction
                         + ". One failure undoes the whole run, and concurrent edits can be lost or wait for its locks.",
                 "Set transactions = FencedJob.Transactions.EACH to keep the commits.");
     }

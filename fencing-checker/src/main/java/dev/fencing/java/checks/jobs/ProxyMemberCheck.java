@@ -18,7 +18,6 @@ import dev.fencing.java.program.resolve.ProgramIndex.Known;
 import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 import dev.fencing.java.program.types.Usages;
 import dev.fencing.java.reporting.file.FileFindings;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.scope.SourceText;
 import dev.fencing.java.syntax.tree.Annotation;
 import dev.fencing.java.syntax.tree.Expression;
@@ -55,7 +54,7 @@ record ProxyMemberCheck(CallGraph graph) {
             boolean isInherited = !in.isSame(bean);
             for (Member method : in.methods().toList()) {
                 Span at = isInherited ? bean.type().span() : method.method().span();
-                String name = PathMessages.name(method);
+                String name = method.sourceName();
                 failure(method).ifPresent(failure -> {
                     String message = "The private method " + name + failure + cause;
                     String fix = "Remove private from " + name + ".";

@@ -22,7 +22,6 @@ import dev.fencing.java.program.resolve.Names;
 import dev.fencing.java.program.resolve.ProgramIndex;
 import dev.fencing.java.program.resolve.ProgramIndex.Known;
 import dev.fencing.java.reporting.file.FileFindings;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Annotation;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.SourceFile;
@@ -112,7 +111,7 @@ public final class OtherDatabaseCheck {
             if (cause.file().equals(file.path())) {
                 String message = cause.subject() + (cause.isCertain() ? " sends" : " may send")
                         + " a write of the fenced table " + table + " to another pool than that of the lease of "
-                        + PathMessages.name(each.job()) + ". A lease fences only its own database.";
+                        + each.job().sourceName() + ". A lease fences only its own database.";
                 String fix = "Use the epoch predicate for " + table + ", which needs no lease in its database.";
                 if (cause.isRoutingKey()) {
                     findings.addSevere(cause.member(), each.rule(), cause.at(), table, message, fix);

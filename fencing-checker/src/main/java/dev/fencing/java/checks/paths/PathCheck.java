@@ -1,22 +1,17 @@
 package dev.fencing.java.checks.paths;
 
+import dev.fencing.java.claims.OwnTransactions;
 import dev.fencing.finding.CallPaths;
-import dev.fencing.finding.Causality;
 import dev.fencing.finding.FaultKind;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Fix;
 import dev.fencing.finding.FixKind;
-import dev.fencing.finding.Interleaving;
 import dev.fencing.finding.ReportedEntryPoint;
 import dev.fencing.finding.Rule;
 import dev.fencing.finding.WriteSite;
 import dev.fencing.java.checks.entities.OrmRules;
 import dev.fencing.java.checks.entities.OrmRules.Fault;
 import dev.fencing.java.checks.entities.OrmWrites;
-import dev.fencing.java.claims.fixes.CausalLinks;
-import dev.fencing.java.claims.transactions.Gap;
-import dev.fencing.java.claims.transactions.GapKind;
-import dev.fencing.java.claims.transactions.goals.CheckedWrites;
 import dev.fencing.java.flow.state.AllowanceAnnotation;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
@@ -84,7 +79,7 @@ public final class PathCheck {
     private final CallGraph graph;
     private final CallContexts contexts;
     private final Paths paths;
-    private final CheckedWrites checked;
+    private final OwnTransactions ownTransactions;
     private final OrmRules rules;
     private final PathMessages messages;
     private final OrmAnalysis orm;
@@ -97,8 +92,8 @@ public final class PathCheck {
      *
      * @param checksEveryFile whether a path may be left to the file of its write
      */
-    public PathCheck(OrmAnalysis orm, Paths paths, CheckedWrites checked, boolean checksEveryFile) {
-        this.checked = checked;
+    public PathCheck(OrmAnalysis orm, Paths paths, OwnTransactions ownTransactions, boolean checksEveryFile) {
+        this.ownTransactions = ownTransactions;
         this.orm = orm;
         this.checksEveryFile = checksEveryFile;
         this.graph = orm.graph();
@@ -128,21 +123,7 @@ public final class PathCheck {
             paths.steps(member).forEach(step -> list(step, findings));
             paths.unfollowed(member).forEach(call -> findings.put(tooWide(call).in(file)));
             new StoredWriterCheck(graph, paths).check(member, findings);
-            checked.mismatches(member)
-                    .forEach(each -> findings.add(
-                            member,
-                            Rule.UnfencedWrite,
-                            each.root(),
-                            each.table(),
-                            "The write of " + each.table() + " in " + PathMessages.name(each.member())
-                                    + each.limit()
-                                            .map(limit -> " must take its values from the claim that it checks, but "
-                                                    + limit.problem() + ".")
-                                            .orElse(
-                                                    " takes values from more than one claim, and its claim check covers only one of them."),
-                            each.limit()
-                                    .map(Gap::fix)
-                                    .orElse("Take the key, the epoch and the written values from the same job.")));
+            ownTransactions.checkMismatches(member, findings);
         }
         return List.copyOf(entries);
     }
@@ -247,7 +228,7 @@ public final class PathCheck {
     private Object cause(ReportedPath route) {
         PathStep step = route.step();
         return step.own()
-                .filter(write -> PathEvidence.isDirtyCheck(write) && isOwnTransaction(route))
+                .filter(write -> PathEvidence.isDirtyCheck(write) && ownTransactions.areMeantToFence(route))
                 .<Object>map(write -> List.of(write.subject(), table(route)))
                 .orElse(step.at().span());
     }
@@ -256,11 +237,11 @@ public final class PathCheck {
         ReportedPath route = routes.get(0);
         PathStep step = route.step();
         Optional<Finding> ofStatement = step.own().flatMap(PathWrite::ofStatement);
-        if (isOwnTransaction(route)) {
-            return ofOwnTransaction(routes);
+        if (ownTransactions.areMeantToFence(route)) {
+            return ownTransactions.unproved(PathEvidence.at(step), route, PathMessages.calls(chain(route)), () -> descriptions.of(routes));
         } else if (ofStatement.isPresent() && route.start().hasClaim() && !route.foreign()) {
             // With a claim at hand, the statement can fence itself, and the engine's advice shows how.
-            return forOwnWorker(route).map(ofStatement.get()::advising).orElse(ofStatement.get());
+            return ownTransactions.fixOfWorker(route).map(ofStatement.get()::advising).orElse(ofStatement.get());
         }
         Finding at =
                 PathEvidence.at(step).as(route.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule());
@@ -283,7 +264,7 @@ public final class PathCheck {
         String unused = messages.ifUnused(routes);
         Finding finding = at.saying(
                         messages.message(route, chain(route), subject, entryPoints) + unused,
-                        forOwnWorker(route).map(Fix::of).orElseGet(() -> fix(routes)))
+                        ownTransactions.fixOfWorker(route).map(Fix::of).orElseGet(() -> fix(routes)))
                 .ofKind(unused.isEmpty() ? faultKind(routes) : FaultKind.UNUSED_CODE)
                 .along(evidence);
         return routes.stream().anyMatch(this::needsOnlyAttribute) ? finding.fixedBy(FixKind.ADMIT_REQUESTS) : finding;
@@ -307,78 +288,6 @@ public final class PathCheck {
                 && HandlerMethods.of(graph).contains(first.member());
     }
 
-    /** The worker of a claim table needs a claim check and no lease, even if other jobs use the runtime. */
-    private Optional<String> forOwnWorker(ReportedPath route) {
-        Reach reach = route.step().reach();
-        if (reach.table().hasEpochColumn()
-                || reach.isCovered()
-                || !(route.start() == Start.CLAIMED || route.lacksLease())) {
-            return Optional.empty();
-        }
-        return checked.claimOf(route.first().member())
-                .map(claim -> (graph.module().methods().callee(claim).claims()
-                                ? ""
-                                : "Annotate " + PathMessages.name(claim)
-                                        + " with @ClaimStatement, and its epoch with @FencingEpoch. ")
-                        + Gap.NO_CHECK.fix());
-    }
-
-    /** Whether a path is meant to be fenced by a claim check in the application's own transaction. */
-    private boolean isOwnTransaction(ReportedPath route) {
-        PathStep step = route.step();
-        boolean mayBeWorker = route.start().isBackground()
-                || (route.start() == Start.UNKNOWN
-                        && route.verdict() == Verdict.REJECTED
-                        && !step.reach().isCovered());
-        return !step.reach().table().hasEpochColumn()
-                && !(step.next() instanceof PathStep.Refused)
-                && (step.reach().check() == Reach.Check.UNSEEN
-                        || (route.start() != Start.JOB
-                                && route.verdict() == Verdict.REJECTED
-                                && checked.mayCheck(step.member())
-                                && !step.reach().isCovered())
-                        || (mayBeWorker && checked.isOnlyFence()));
-    }
-
-    private Finding ofOwnTransaction(List<ReportedPath> routes) {
-        ReportedPath route = routes.get(0);
-        PathStep step = route.step();
-        String subject =
-                step.own().map(PathWrite::subject).orElse("This call writes") + " the fenced table " + step.table();
-        String calls = PathMessages.calls(chain(route));
-        Finding at = PathEvidence.at(step);
-        if (route.verdict() == Verdict.UNKNOWN) {
-            return at.as(Rule.UnknownEntryPoint)
-                    .saying(
-                            subject + ", and its claim check may be in another module or a mapper file" + calls + ".",
-                            "Run the check of the Maven or Gradle plugin, which reads those, and decides.")
-                    .along(descriptions.of(routes));
-        }
-        Gap fault = gapOf(route);
-        Finding finding = at.saying(subject + ", but " + fault.problem() + calls + ".", fault.fix())
-                .fixedBy(fault.fixKind())
-                .depending(fault.check()
-                        .map(method -> CausalLinks.onCheckIn(method, graph))
-                        .orElse(Causality.NONE))
-                .relatedTo(fault.exit()
-                        .flatMap(exit -> exit.line()
-                                .map(line -> new Interleaving.Step(
-                                        "The transaction commits after this.", exit.path(), line))));
-        // A statement that is reported for all of its callers has no paths.
-        boolean isForAll = step.own().flatMap(PathWrite::ofStatement).isPresent()
-                && route.start().hasClaim()
-                && !route.foreign()
-                && !route.isMoved();
-        return isForAll ? finding : finding.along(descriptions.of(routes));
-    }
-
-    private Gap gapOf(ReportedPath route) {
-        Gap gap = checked.fault(route.steps());
-        Member first = route.first().member();
-        boolean isStored = route.start() == Start.ESCAPED && first.field().isPresent();
-        return isStored && gap.kind() == GapKind.NO_CHECK ? GapKind.STORED_FUNCTION.of(PathMessages.name(first)) : gap;
-    }
-
     /** Names each remedy that some of the routes need. Tasks that share a finding each need their own. */
     private Fix fix(List<ReportedPath> routes) {
         Map<Object, List<ReportedPath>> byNeed = routes.stream()
@@ -388,7 +297,7 @@ public final class PathCheck {
                         LinkedHashMap::new,
                         Collectors.toList()));
         Language language = PathMessages.language(routes.get(0).step().member());
-        PathFixes own = new PathFixes(graph, contexts, paths, checked.isOnlyFence(), language);
+        PathFixes own = new PathFixes(graph, contexts, paths, ownTransactions.areOnlyFence(), language);
         return byNeed.values().stream()
                 .limit(LeaseFixes.LISTED)
                 .map(group -> own.fix(group, chain(group.get(0))))
@@ -459,7 +368,7 @@ public final class PathCheck {
         };
         return new ReportedEntryPoint(
                 step.table(),
-                PathMessages.name(step.member()),
+                step.member().sourceName(),
                 PathMessages.kind(path),
                 allowed ? ReportedEntryPoint.Status.ALLOWED : status,
                 step.member().in().file().path(),

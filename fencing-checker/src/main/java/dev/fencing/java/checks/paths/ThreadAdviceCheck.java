@@ -12,7 +12,6 @@ import dev.fencing.java.jobs.spring.SpringModel;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.reporting.file.FileFindings;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Expression;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +37,7 @@ public record ThreadAdviceCheck(CallGraph graph, CallContexts contexts, Paths pa
                         Rule.UnknownEntryPoint,
                         advice.method().span(),
                         step.reach().table().name(),
-                        "This advice may run " + PathMessages.name(step.member())
+                        "This advice may run " + step.member().sourceName()
                                 + " on another thread, where no job fences its write of " + step.table() + ".",
                         "Exclude that method from the pointcut, so that it writes on the job's thread."));
     }

@@ -20,7 +20,6 @@ import dev.fencing.java.jobs.paths.Reach.Verdict;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.reporting.file.FileFindings;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.sql.tables.TableName;
@@ -151,7 +150,7 @@ public final class TriggeredWriterCheck {
         List<Member> known =
                 jobs.stream().filter(Visit::isError).map(Visit::member).toList();
         jobs.removeIf(each -> !each.isError() && known.contains(each.member()));
-        jobs.sort(Comparator.comparing(Visit::isAtLimit).thenComparing(each -> PathMessages.name(each.member())));
+        jobs.sort(Comparator.comparing(Visit::isAtLimit).thenComparing(each -> each.member().sourceName()));
         return jobs;
     }
 
@@ -250,7 +249,7 @@ public final class TriggeredWriterCheck {
                 ? "Make this write in the job itself, with a @FencedWrite method."
                 : "Move this write into the job, under its @FencedJob and on its thread.";
         if (job.isError()) {
-            String message = "This call makes " + PathMessages.name(write.member()) + " write the fenced table " + table
+            String message = "This call makes " + write.member().sourceName() + " write the fenced table " + table
                     + " on another thread, outside any job. The @NonJobWriter on the way checks no lease.";
             findings.add(
                     job.member(), Rule.UnfencedWrite, job.call().orElseThrow().span(), table, message, fix);
@@ -258,7 +257,7 @@ public final class TriggeredWriterCheck {
         }
         String subject = job.isAtLimit()
                 ? "The search for what runs this code has reached " + Budget.LIMIT + ", so any job"
-                : "The job " + PathMessages.name(job.member());
+                : "The job " + job.member().sourceName();
         String message = subject + " may trigger this write of the fenced table " + table
                 + ", outside a lease. The @NonJobWriter on the way checks none.";
         if (job.isAtLimit()) {

@@ -11,7 +11,6 @@ import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.reporting.file.FileFindings;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.SourceFile;
 import dev.fencing.java.syntax.tree.Trees;
@@ -43,7 +42,7 @@ public record UnreadCodeCheck(CallGraph graph, Paths paths, MemberSelector deman
                     Rule.UnverifiableWrite,
                     member.method().span(),
                     table,
-                    PathMessages.name(member) + " may write " + table.orElse("a protected table")
+                    member.sourceName() + " may write " + table.orElse("a protected table")
                             + ", and cannot be checked, because its class file has "
                             + why.text().text() + ".",
                     Optional.of("Move that construct into a function that writes nothing."));

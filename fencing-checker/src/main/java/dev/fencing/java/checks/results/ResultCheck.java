@@ -1,9 +1,8 @@
 package dev.fencing.java.checks.results;
 
+import dev.fencing.java.claims.ClaimMemberChecks;
 import dev.fencing.finding.FixKind;
 import dev.fencing.finding.Rule;
-import dev.fencing.java.claims.results.KnownWork;
-import dev.fencing.java.claims.results.LastAcknowledgements;
 import dev.fencing.java.flow.models.effects.Retries;
 import dev.fencing.java.flow.rejections.Mistake;
 import dev.fencing.java.flow.rejections.ResultAnalysis;
@@ -30,8 +29,7 @@ public final class ResultCheck {
             MethodState body,
             BodyCalls calls,
             TestedWriteCheck testedWrites,
-            LastAcknowledgements last,
-            KnownWork work) {
+            ClaimMemberChecks.LastResults last) {
         List<Problem> problems = new ArrayList<>();
         for (Statement code : body.code()) {
             ResultAnalysis analysis = testedWrites.analyse(body, code, calls);
@@ -49,7 +47,7 @@ public final class ResultCheck {
                 Problem problem = describe(defect, body);
                 boolean needsLaterWork = isDropped(defect) || isCaught(defect) || (goesOn(defect) && isOwn);
                 if ((isDropped(defect) && last.isAt(body, defect.at()))
-                        || (needsLaterWork && work.isAssumedAbsent(problem.rule(), body.file(), defect.at()))) {
+                        || (needsLaterWork && last.isAssumedAt(problem.rule(), body.file(), defect.at()))) {
                     continue;
                 }
                 // A defect that depends on a guessed callee gets the rule for what cannot be verified.

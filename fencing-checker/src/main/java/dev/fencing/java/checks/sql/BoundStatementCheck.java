@@ -1,5 +1,6 @@
 package dev.fencing.java.checks.sql;
 
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.finding.Bindings;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.Finding;
@@ -16,8 +17,6 @@ import dev.fencing.java.checks.entities.JobFence;
 import dev.fencing.java.checks.entities.SaveCheck;
 import dev.fencing.java.checks.epochs.EpochArgumentCheck;
 import dev.fencing.java.checks.epochs.EpochOrigins;
-import dev.fencing.java.claims.transactions.model.TransactionModel;
-import dev.fencing.java.claims.transactions.model.UntracedEpoch;
 import dev.fencing.java.flow.models.builders.BuilderAdvice;
 import dev.fencing.java.flow.models.mybatis.MapperScripts;
 import dev.fencing.java.flow.models.orm.EntityQueries;
@@ -75,7 +74,7 @@ public record BoundStatementCheck(
         FencedTransactionSql transactions,
         SaveCheck saves,
         JobFence jobFence,
-        TransactionModel model,
+        ClaimAnalysis claims,
         boolean assumesJob) {
 
     /** The rules that concern the statement itself, and are reported where it is written. */
@@ -89,7 +88,7 @@ public record BoundStatementCheck(
 
     BoundStatementCheck inJob() {
         return new BoundStatementCheck(
-                module, file, declarations, checker, queries, transactions, saves, jobFence, model, true);
+                module, file, declarations, checker, queries, transactions, saves, jobFence, claims, true);
     }
 
     /**
@@ -104,7 +103,7 @@ public record BoundStatementCheck(
         ParsedSql atUse = module.sql().parse(text.atUse());
         Bindings bindings = (name, ordinal) -> {
             Optional<SqlUse.Bound> bound = use.bound(name, ordinal, BindParameters.in(atUse));
-            if (bound.filter(each -> UntracedEpoch.isAssumed(each.source(), body.file(), each.at(), model))
+            if (bound.filter(each -> claims.isAssumedEpoch(each.source(), body.file(), each.at()))
                     .isPresent()) {
                 return new Provenance.Claim();
             }

@@ -65,7 +65,7 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
         return ofWorker.breaking(about(Causality.Kind.CHECK, Stream.of(member)))
                 .needing(about(
                         Causality.Kind.EPOCH,
-                        Stream.of(member).filter(each -> !facts.comparedIn(each).isEmpty())));
+                        Stream.of(member).filter(each -> !facts.epochs().in(each).isEmpty())));
     }
 
     private Causality ofEpoch(Finding finding, Member member, Causality own) {
@@ -117,10 +117,10 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
         List<Member> around = inTransaction
                 .map(each -> List.copyOf(facts.around(each)))
                 .orElseGet(() -> way.stream()
-                        .filter(each -> !facts.comparedIn(each).isEmpty())
+                        .filter(each -> !facts.epochs().in(each).isEmpty())
                         .toList());
         boolean compares =
-                around.stream().anyMatch(each -> !facts.comparedIn(each).isEmpty());
+                around.stream().anyMatch(each -> !facts.epochs().in(each).isEmpty());
         // If the finding names the check that is at fault, no other statement is its cause.
         Stream<Member> checking = own.needs().isEmpty() ? around.stream() : Stream.empty();
         Stream<Member> passing = compares ? Stream.concat(way.stream(), around.stream()) : Stream.empty();

@@ -1,29 +1,22 @@
 package dev.fencing.java.claims.fixes;
 
+import dev.fencing.java.reporting.fixes.ComparedEpochs;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Fix;
 import dev.fencing.finding.FixKind;
 import dev.fencing.java.budget.Worklist;
 import dev.fencing.java.claims.transactions.model.TransactionModel;
-import dev.fencing.java.flow.queries.DeclaredSql;
 import dev.fencing.java.jobs.execution.JobCode;
 import dev.fencing.java.jobs.execution.Links;
-import dev.fencing.java.jobs.summaries.MethodSummaries;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.EpochTypes;
 import dev.fencing.java.program.resolve.Member;
-import dev.fencing.java.reporting.fixes.EpochOperands;
 import dev.fencing.java.reporting.fixes.Initiators;
-import dev.fencing.java.reporting.fixes.PathMessages;
-import dev.fencing.java.reporting.fixes.UnmarkedEpochs;
 import dev.fencing.java.syntax.scope.BodySyntax;
 import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.java.syntax.tree.Statement;
 import dev.fencing.java.syntax.tree.Trees;
-import dev.fencing.sql.tables.ClaimTable;
-import dev.fencing.sql.tables.Declarations;
-import dev.fencing.sql.tables.FencedTable;
 import dev.fencing.sqlrules.message.CallerFixes;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -41,8 +34,7 @@ public final class WorkerFacts {
 
     private final CallGraph graph;
     private final TransactionModel transactions;
-    private final EpochOperands operands;
-    private final Map<Member, List<EpochOperands.Operand>> compared = new HashMap<>();
+    private final ComparedEpochs epochs;
 
     // Each of these walks the call graph, and one method can have many findings.
     private final Map<Member, List<Member>> beginnings = new HashMap<>();
@@ -50,19 +42,14 @@ public final class WorkerFacts {
     private final Map<Member, Boolean> ofOperator = new HashMap<>();
     private final Map<Member, Boolean> ofWorker = new HashMap<>();
 
-    public WorkerFacts(
-            DeclaredSql sql, Declarations declarations, MethodSummaries summaries, TransactionModel transactions) {
+    public WorkerFacts(ComparedEpochs epochs, TransactionModel transactions) {
         this.graph = transactions.graph();
         this.transactions = transactions;
-        this.operands = new EpochOperands(
-                sql,
-                summaries,
-                transactions.types(),
-                Stream.concat(
-                        declarations.claims().stream().map(ClaimTable::epochColumn),
-                        declarations.fenced().stream()
-                                .filter(FencedTable::hasEpochColumn)
-                                .map(FencedTable::epochColumn)));
+        this.epochs = epochs;
+    }
+
+    ComparedEpochs epochs() {
+        return epochs;
     }
 
     public CallGraph graph() {
@@ -73,37 +60,17 @@ public final class WorkerFacts {
         return transactions;
     }
 
-    public List<EpochOperands.Operand> comparedIn(Member member) {
-        return compared.computeIfAbsent(member, operands::in);
-    }
-
-    /** Returns the value at a finding, or else those that its statement compares. */
-    public List<EpochOperands.Operand> valuesAt(Finding finding, Member member) {
-        return operands.expressionAt(member, new Span(finding.start(), finding.end()))
-                .filter(each -> finding.table().isEmpty())
-                .<List<EpochOperands.Operand>>map(each -> List.of(new EpochOperands.InBody(each)))
-                .orElseGet(() -> comparedIn(member));
-    }
-
     /** Returns a method that compares an epoch in each transaction of a member. */
     public Optional<Member> comparing(Member member) {
         return around(member).stream()
-                .filter(each -> !comparedIn(each).isEmpty())
+                .filter(each -> !epochs.in(each).isEmpty())
                 .findFirst();
-    }
-
-    /** Returns the clause that says where these values lack {@code @FencingEpoch}. */
-    public Optional<Fix> marks(List<EpochOperands.Operand> values) {
-        return Optional.of(UnmarkedEpochs.behind(graph, values))
-                .filter(places -> !places.isEmpty())
-                .map(places -> Fix.of("put @FencingEpoch on " + String.join(", and on ", places) + ".")
-                        .about(places));
     }
 
     /** Returns the fix if the transaction of a member compares an epoch that is not marked. */
     public Optional<Fix> missingMarks(Member member) {
-        return marks(inTransactionOf(member).stream()
-                        .flatMap(each -> comparedIn(each).stream())
+        return epochs.marks(inTransactionOf(member).stream()
+                        .flatMap(each -> epochs.in(each).stream())
                         .toList())
                 .map(marks -> marks.withUsual("To make the comparison a claim check, " + marks.text()));
     }
@@ -279,7 +246,7 @@ public final class WorkerFacts {
         boolean isInherited = transactions.links().above(Stream.of(member)).stream()
                 .anyMatch(each -> !each.equals(member) && JobCode.isNonJobWriter(each));
         return (isInherited ? "A caller's annotation does not cover a claim table. " : "")
-                + (isOfOperator(member) ? "Annotate " : "If no worker runs it, annotate ") + PathMessages.name(member)
+                + (isOfOperator(member) ? "Annotate " : "If no worker runs it, annotate ") + member.sourceName()
                 + " with ";
     }
 

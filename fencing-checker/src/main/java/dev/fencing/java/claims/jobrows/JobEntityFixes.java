@@ -124,7 +124,7 @@ final class JobEntityFixes {
     private String afterLock(Finding statement) {
         FixKind kind = statement.fixKind();
         if (kind == FixKind.MARK_CLAIM) {
-            return "Annotate " + PathMessages.name(member) + " with @ClaimStatement.";
+            return "Annotate " + member.sourceName() + " with @ClaimStatement.";
         } else if (kind == FixKind.CLAIM && write.claims()) {
             return write.changesEpoch()
                     ? "Let the locking query select only free jobs, and change " + write.epoch()
@@ -142,7 +142,7 @@ final class JobEntityFixes {
                         .filter(any -> kind != FixKind.DEPENDS_ON_CALLER && write.sweeps()))
                 .or(this::comparison)
                 .orElseGet(() -> "The test in "
-                        + PathMessages.name(facts.comparing(member).orElse(member))
+                        + facts.comparing(member).orElse(member).sourceName()
                         + " does not always stop a stale worker. Skip the job whenever " + write.epoch()
                         + " differs from the claim's " + value() + ".");
     }
@@ -152,7 +152,7 @@ final class JobEntityFixes {
         if (ignored.isPresent()) {
             return finding(
                     message,
-                    "Go on only if " + PathMessages.name(ignored.get()) + " has found the job.",
+                    "Go on only if " + ignored.get().sourceName() + " has found the job.",
                     FixKind.OTHER);
         } else if (facts.isOfWorker(member) && !write.claims() && write.isLoadedByRequest()) {
             return finding(
@@ -237,7 +237,7 @@ final class JobEntityFixes {
                                 .filter(value -> Trees.isLiteral(value, "true"))
                                 .isPresent());
         return (isSql ? "Add FOR UPDATE to the query of " : "Put @Lock(LockModeType.PESSIMISTIC_WRITE) on ")
-                + PathMessages.name(finder) + ".";
+                + finder.sourceName() + ".";
     }
 
     /** Returns what a worker's comparison lacks, if anything. */

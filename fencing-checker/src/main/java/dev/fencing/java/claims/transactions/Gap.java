@@ -1,9 +1,8 @@
 package dev.fencing.java.claims.transactions;
 
+import dev.fencing.java.jobs.spring.ProxyDoubt;
 import dev.fencing.finding.FixKind;
 import dev.fencing.java.budget.Budget;
-import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
-import dev.fencing.java.libraries.KotlinLibrary;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.Names;
 import dev.fencing.java.program.resolve.Position;
@@ -89,20 +88,28 @@ public record Gap(GapKind kind, List<String> details, Optional<Position> exit, O
         return kind == GapKind.RETURNS ? new Gap(GapKind.RETURNS_AFTER_FAILURE, details, exit, check) : this;
     }
 
+    public static Gap ofProxy(Member method, ProxyDoubt doubt) {
+        return switch (doubt) {
+            case ProxyDoubt.Advised(Member advice) -> GapKind.ADVISED.of(advice.sourceName(), method.sourceName());
+            case ProxyDoubt.IgnoredAnnotation _ -> GapKind.IGNORED_ANNOTATION.of(method.sourceName());
+            case ProxyDoubt.Suspending _ -> GapKind.SUSPENDING.of(method.sourceName());
+        };
+    }
+
     public static Gap flawedCheck(Member method, String why) {
-        return GapKind.FLAWED_CHECK.of(name(method), why).ofCheck(method);
+        return GapKind.FLAWED_CHECK.of(method.sourceName(), why).ofCheck(method);
     }
 
     public static Gap otherEpoch(Member method) {
-        return GapKind.OTHER_EPOCH.of(name(method)).ofCheck(method);
+        return GapKind.OTHER_EPOCH.of(method.sourceName()).ofCheck(method);
     }
 
     public static Gap regrouped(Member method) {
-        return GapKind.REGROUPED.of(name(method)).ofCheck(method);
+        return GapKind.REGROUPED.of(method.sourceName()).ofCheck(method);
     }
 
     public static Gap otherKey(Member method) {
-        return GapKind.OTHER_KEY.of(name(method)).ofCheck(method);
+        return GapKind.OTHER_KEY.of(method.sourceName()).ofCheck(method);
     }
 
     public static Gap returns(String code, Optional<Position> exit) {
@@ -131,10 +138,6 @@ public record Gap(GapKind kind, List<String> details, Optional<Position> exit, O
 
     public static Gap mayCommit(String code) {
         return GapKind.MAY_COMMIT.of(code);
-    }
-
-    public static String name(Member member) {
-        return KotlinLibrary.sourceName(CodeSummaryBuilder.fullName(member));
     }
 
     private static String where(String preposition, Optional<Position> exit) {

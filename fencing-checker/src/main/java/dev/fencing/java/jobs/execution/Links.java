@@ -86,6 +86,13 @@ public final class Links {
         return graph.module().shared(Links.class, "", () -> new Links(graph));
     }
 
+    /** Returns the members that one call makes run. */
+    public Stream<Member> calleesAt(Member caller, Expression call) {
+        return from(caller).stream()
+                .filter(link -> link.call().span().equals(call.span()))
+                .map(Links.Link::callee);
+    }
+
     /** Returns the edges that start in a member, in the order of its calls. */
     public List<Link> from(Member member) {
         return outgoing.computeIfAbsent(member.method(), key -> {

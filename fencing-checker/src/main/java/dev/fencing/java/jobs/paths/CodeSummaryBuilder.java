@@ -10,7 +10,6 @@ import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.NameIndex.Mention;
 import dev.fencing.java.syntax.scope.BodySyntax;
 import dev.fencing.java.syntax.tree.Expression;
-import dev.fencing.java.syntax.tree.Field;
 import dev.fencing.java.syntax.tree.SourceFile;
 import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.java.syntax.tree.Statement;
@@ -75,13 +74,7 @@ public final class CodeSummaryBuilder {
 
     /** Returns the name by which baselines know a member. That of a Kotlin function includes the compiler's hash. */
     public static String name(Member member) {
-        return member.in().file().isKotlin() ? fullName(member).replace(KotlinLibrary.MANGLED, "_") : fullName(member);
-    }
-
-    /** Returns the name of a member after that of its class, such as {@code Stock.reserve}. */
-    public static String fullName(Member member) {
-        String method = member.field().map(Field::name).orElse(member.method().name());
-        return member.in().type().name() + (method.equals(BodySyntax.CONSTRUCTOR) ? "" : "." + method);
+        return member.in().file().isKotlin() ? member.fullName().replace(KotlinLibrary.MANGLED, "_") : member.fullName();
     }
 
     /** Adds the summary of the code at a finding. */

@@ -1,6 +1,5 @@
 package dev.fencing.java.jobs.spring;
 
-import dev.fencing.java.claims.transactions.Gap;
 import java.util.Optional;
 
 /**
@@ -8,7 +7,6 @@ import java.util.Optional;
  *
  * @param isInterceptedOutside whether other advice may run around the transaction
  * @param isInterceptedInside whether an aspect of the application may run inside it
- * @param doubt why the method may behave otherwise than its code and annotations say
  */
 public record ProxyAdvice(
         Optional<TransactionRules> transaction,
@@ -16,7 +14,7 @@ public record ProxyAdvice(
         boolean isAsynchronous,
         boolean isInterceptedOutside,
         boolean isInterceptedInside,
-        Optional<Gap> doubt) {
+        Optional<ProxyDoubt> doubt) {
 
     /** Whether the proxy does anything that matters here. */
     public boolean isPresent() {

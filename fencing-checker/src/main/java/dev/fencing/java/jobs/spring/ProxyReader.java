@@ -1,8 +1,6 @@
 package dev.fencing.java.jobs.spring;
 
 import dev.fencing.java.budget.Worklist;
-import dev.fencing.java.claims.transactions.Gap;
-import dev.fencing.java.claims.transactions.GapKind;
 import dev.fencing.java.jobs.execution.Components;
 import dev.fencing.java.jobs.execution.DeclaredTransactions;
 import dev.fencing.java.jobs.execution.Placements;
@@ -41,7 +39,7 @@ import java.util.stream.Stream;
  */
 final class ProxyReader {
 
-    private record Boundary(Optional<TransactionRules> rules, Optional<Gap> doubt) {}
+    private record Boundary(Optional<TransactionRules> rules, Optional<ProxyDoubt> doubt) {}
 
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -86,10 +84,10 @@ final class ProxyReader {
         boolean isJdbiTransaction = isJdbiTransaction();
         boolean isAsynchronous = leavesThread() || advice.stream().anyMatch(Aspects.Advice::detaches);
         boolean isInterceptedOutside = isInterceptedInside || mayBeInterceptedByLibrary();
-        Optional<Gap> doubt = boundary.doubt()
+        Optional<ProxyDoubt> doubt = boundary.doubt()
                 .or(() -> advice.stream()
                         .findFirst()
-                        .map(each -> GapKind.ADVISED.of(Gap.name(each.in()), Gap.name(method))));
+                        .map(each -> new ProxyDoubt.Advised(each.in())));
         return new ProxyAdvice(
                 boundary.rules(), isJdbiTransaction, isAsynchronous, isInterceptedOutside, isInterceptedInside, doubt);
     }
@@ -109,7 +107,7 @@ final class ProxyReader {
         }
         // Spring ends the transaction when the function first suspends, and the rest may run on any thread.
         if (method.method().parameters().stream().anyMatch(each -> KotlinLibrary.isContinuation(each.type()))) {
-            return new Boundary(unreliable(Propagation.UNKNOWN), Optional.of(suspending()));
+            return new Boundary(unreliable(Propagation.UNKNOWN), Optional.of(new ProxyDoubt.Suspending()));
         }
         List<String> declared = annotations.stream()
                 .filter(each -> Names.simple(each).equals(TransactionApis.ANNOTATION))
@@ -118,7 +116,7 @@ final class ProxyReader {
             // If Spring ignores the nearest annotation, it may use any of the others.
             Propagation left =
                     declared.size() == 1 ? rules.get().propagation().withoutOwnTransaction() : Propagation.UNKNOWN;
-            return new Boundary(unreliable(left), Optional.of(GapKind.IGNORED_ANNOTATION.of(Gap.name(method))));
+            return new Boundary(unreliable(left), Optional.of(new ProxyDoubt.IgnoredAnnotation()));
         }
         return new Boundary(rules, Optional.empty());
     }
@@ -159,10 +157,6 @@ final class ProxyReader {
 
     private Stream<String> simpleNames() {
         return annotations.stream().map(Names::simple);
-    }
-
-    private Gap suspending() {
-        return GapKind.SUSPENDING.of(Gap.name(method));
     }
 
     /** Returns the types of some annotations, and of all that the application has composed them of. */

@@ -1,6 +1,5 @@
 package dev.fencing.java.jobs.spring;
 
-import dev.fencing.java.claims.transactions.statements.ExecutedSql;
 import dev.fencing.java.jobs.execution.Components;
 import dev.fencing.java.jobs.execution.ProxyPassage;
 import dev.fencing.java.jobs.execution.ProxyTracer;
@@ -13,22 +12,22 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What Spring does around the methods of a program. Nothing is computed before a proof asks for it. */
+/** What Spring does around the methods of a program. Nothing is computed before a check asks for it. */
 public final class SpringModel {
 
     private final CallGraph graph;
-    private final ExecutedSql sql;
+    private final LibraryImplementations declared;
     private final Map<Member, ProxyAdvice> advice = new HashMap<>();
     private @Nullable TransactionWiring wiring;
 
-    public SpringModel(CallGraph graph, ExecutedSql sql) {
+    public SpringModel(CallGraph graph, LibraryImplementations declared) {
         this.graph = graph;
-        this.sql = sql;
+        this.declared = declared;
     }
 
     public TransactionWiring wiring() {
         if (wiring == null) {
-            wiring = new TransactionWiring(graph, sql);
+            wiring = new TransactionWiring(graph, declared);
         }
         return wiring;
     }
@@ -40,7 +39,7 @@ public final class SpringModel {
 
     /** Whether a method of an aspect may run before another method. */
     public boolean mayPrecede(Member advice, Member method) {
-        return (sql.declared().isDeclaration(method) || Components.of(graph).mayIntercept(method))
+        return (declared.isDeclaration(method) || Components.of(graph).mayIntercept(method))
                 && Names.hasAnnotation(advice.method().annotations(), SpringTransactions::advisesBefore)
                 && new ProxyReader(graph, method).mayHave(advice);
     }

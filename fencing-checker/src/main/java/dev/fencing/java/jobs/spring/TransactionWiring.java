@@ -1,6 +1,5 @@
 package dev.fencing.java.jobs.spring;
 
-import dev.fencing.java.claims.transactions.statements.ExecutedSql;
 import dev.fencing.java.jobs.execution.BeanMethods;
 import dev.fencing.java.jobs.execution.ProxyTracer;
 import dev.fencing.java.jobs.execution.TemplateSettings;
@@ -50,17 +49,17 @@ public final class TransactionWiring {
 
     private final CallGraph graph;
     private final ProgramIndex module;
-    private final ExecutedSql sql;
+    private final LibraryImplementations declared;
     private final TemplateSettings templates;
     private final BeanMethods beans;
 
     private final boolean mayBatch;
     private final Map<Question, Boolean> answers = new HashMap<>();
 
-    TransactionWiring(CallGraph graph, ExecutedSql sql) {
+    TransactionWiring(CallGraph graph, LibraryImplementations declared) {
         this.graph = graph;
         this.module = graph.module();
-        this.sql = sql;
+        this.declared = declared;
         this.templates = TemplateSettings.of(graph);
         this.beans = BeanMethods.of(graph);
         this.mayBatch = mentions(StatementApis.BATCH_EXECUTOR);
@@ -72,7 +71,7 @@ public final class TransactionWiring {
 
     /** Whether a mapper may return no real update count. */
     public boolean mayBatch(Member method) {
-        return mayBatch && !sql.declared().isRepository(method.className());
+        return mayBatch && !declared.isRepository(method.className());
     }
 
     /** Whether a call may run a lambda, or a method of a local or anonymous class. Those are not among its targets. */
@@ -84,7 +83,7 @@ public final class TransactionWiring {
                 () -> !Trees.nameOf(body.receiver(call)).equals("super")
                         && !call.name().equals(BodySyntax.CONSTRUCTOR)
                         && body.targets(call).stream()
-                                .filter(each -> !sql.declared().isDeclaration(each))
+                                .filter(each -> !declared.isDeclaration(each))
                                 .anyMatch(each -> isOverriddenLocally(each)
                                         || (!each.hasBody() && mayBeLambda(body, call, each.className()))));
     }
@@ -122,8 +121,8 @@ public final class TransactionWiring {
             boolean looksUp = !body.targets(call).isEmpty()
                     || types.stream()
                             .anyMatch(type -> TransactionApis.joins(type)
-                                    || sql.declared().isRepository(type)
-                                    || sql.declared().isMapper(type));
+                                    || declared.isRepository(type)
+                                    || declared.isMapper(type));
             if (!looksUp || types.stream().anyMatch(StatementApis::hasOwnConnections)) {
                 return false;
             }

@@ -1,5 +1,6 @@
 package dev.fencing.java.program.resolve;
 
+import dev.fencing.java.libraries.KotlinLibrary;
 import dev.fencing.java.program.resolve.ProgramIndex.Known;
 import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 import dev.fencing.java.syntax.scope.BodySyntax;
@@ -114,5 +115,16 @@ public record Member(Known in, Method method, Optional<Field> field) {
     public int hashCode() {
         return 31 * (31 * className().hashCode() + method.name().hashCode())
                 + method.span().start();
+    }
+
+    /** Returns the simple name of its class and its own, as in {@code Billing.bill}. */
+    public String fullName() {
+        String name = field.map(Field::name).orElse(method.name());
+        return in.type().name() + (name.equals(BodySyntax.CONSTRUCTOR) ? "" : "." + name);
+    }
+
+    /** Returns the same as the source spells it, which may differ in Kotlin. */
+    public String sourceName() {
+        return KotlinLibrary.sourceName(fullName());
     }
 }

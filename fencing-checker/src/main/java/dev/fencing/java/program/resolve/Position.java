@@ -1,6 +1,5 @@
 package dev.fencing.java.program.resolve;
 
-import dev.fencing.java.claims.transactions.Gap;
 import dev.fencing.java.syntax.tree.SourceFile;
 import dev.fencing.java.syntax.tree.Span;
 import java.util.Optional;
@@ -27,6 +26,6 @@ public record Position(Member member, Span span) {
 
     public String describe() {
         String name = path().substring(path().replace('\\', '/').lastIndexOf('/') + 1);
-        return line().map(line -> name + ":" + line).orElseGet(() -> Gap.name(member));
+        return line().map(line -> name + ":" + line).orElseGet(() -> member.sourceName());
     }
 }

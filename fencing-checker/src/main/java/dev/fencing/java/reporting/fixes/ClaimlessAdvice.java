@@ -1,12 +1,13 @@
 package dev.fencing.java.reporting.fixes;
 
+import java.util.function.Predicate;
+import dev.fencing.java.flow.evaluation.EpochResults;
+import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Fix;
 import dev.fencing.finding.FixKind;
 import dev.fencing.finding.Rule;
 import dev.fencing.java.budget.Worklist;
-import dev.fencing.java.claims.fixes.WorkerFacts;
-import dev.fencing.java.claims.transactions.model.TransactionModel;
 import dev.fencing.java.jobs.execution.FencedJobMethods;
 import dev.fencing.java.jobs.execution.JobCode;
 import dev.fencing.java.jobs.execution.MemberRoles;
@@ -20,7 +21,6 @@ import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Trees;
 import dev.fencing.sql.tables.Declarations;
 import dev.fencing.sql.tables.FencedTable;
-import dev.fencing.sqlrules.check.StatementRole;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,16 +36,16 @@ final class ClaimlessAdvice {
     private static final Set<Rule> OF_STATEMENTS =
             Set.of(Rule.UnfencedWrite, Rule.MissingEpochPredicate, Rule.EpochNotAdvanced);
 
-    private final WorkerFacts facts;
     private final CallGraph graph;
-    private final TransactionModel model;
     private final Declarations declarations;
+    private final ComparedEpochs epochs;
+    private final Predicate<Member> runsClaim;
 
-    ClaimlessAdvice(WorkerFacts facts, Declarations declarations) {
-        this.facts = facts;
-        this.graph = facts.graph();
-        this.model = facts.transactions();
-        this.declarations = declarations;
+    ClaimlessAdvice(CallGraph graph, Declarations declarations, ComparedEpochs epochs, Predicate<Member> runsClaim) {
+this.graph = graph;
+this.declarations = declarations;
+this.epochs = epochs;
+this.runsClaim = runsClaim;
     }
 
     /** Returns a finding in a member with that advice, if it applies. */
@@ -71,7 +71,7 @@ final class ClaimlessAdvice {
                     .map(fix -> finding.saying(finding.message(), fix).fixedBy(FixKind.GET_CLAIM));
         } else if (finding.rule() == Rule.UnfencedWrite
                 && table.isPresent()
-                && !facts.comparedIn(member).isEmpty()) {
+                && !epochs.in(member).isEmpty()) {
             return sourceOfEpoch(finding, member)
                     .map(fix -> finding.saying(finding.message(), finding.fix().then(fix))
                             .fixedBy(FixKind.GET_CLAIM));
@@ -80,29 +80,29 @@ final class ClaimlessAdvice {
     }
 
     private Optional<Fix> sourceOfEpoch(Finding finding, Member member) {
-        Set<Member> callers = model.links().above(Stream.of(member));
+        Set<Member> callers = Links.of(graph).above(Stream.of(member));
         JobCode jobs = JobCode.of(graph.module());
         FencedJobMethods fenced = new FencedJobMethods(graph);
-        List<Mention> origins = origins(facts.valuesAt(finding, member));
+        List<Mention> origins = origins(epochs.at(finding, member));
         if (fenced.isJob(member)
                 || (callers.stream().anyMatch(fenced::isJob) && origins.stream().anyMatch(this::isPosition))) {
             return Optional.of(Fix.of("Pass the epoch of the job's lease: " + JobAdvice.CURRENT_EPOCH + "."));
         }
-        Set<Member> reached = model.links().below(callers);
+        Set<Member> reached = Links.of(graph).below(callers);
         boolean hasClaim =
-                reached.stream().anyMatch(model::claims) || callers.stream().anyMatch(fenced::isJob);
+                reached.stream().anyMatch(new EpochResults(graph.module())::isClaimMethod) || callers.stream().anyMatch(fenced::isJob);
         if (hasClaim) {
             return Optional.empty();
         }
         Optional<Member> unmarked = declarations.claims().isEmpty()
                 ? Optional.empty()
-                : reached.stream().filter(this::runsClaim).findFirst();
+                : reached.stream().filter(runsClaim).findFirst();
         if (unmarked.isPresent()) {
             return Optional.of(Fix.of((callers.contains(unmarked.get())
                             ? "Move the claim into a method"
-                            : "Annotate " + PathMessages.name(unmarked.get()))
+                            : "Annotate " + unmarked.get().sourceName())
                     + " with @ClaimStatement, and pass the epoch that it returns."
-                    + facts.marks(facts.valuesAt(finding, member))
+                    + epochs.marks(epochs.at(finding, member))
                             .map(marks -> " Also " + marks)
                             .orElse("")));
         }
@@ -119,7 +119,7 @@ final class ClaimlessAdvice {
         // The lease of a timer does not reach the thread of an asynchronous method.
         Member start = callers.stream()
                 .filter(new PathMessages(graph)::isAsynchronous)
-                .min(Comparator.comparing(PathMessages::name))
+                .min(Comparator.comparing(Member::sourceName))
                 .orElse(starts.get(0));
         // Declaring a clock, a constant or a message's position would only hide the mistake.
         boolean mayBeToken = origins.stream().anyMatch(each -> each.at() instanceof Expression.Call)
@@ -132,10 +132,6 @@ final class ClaimlessAdvice {
     private boolean usesRuntime(Member member) {
         return new MemberRoles(graph.module()).takesEpoch(member)
                 || graph.body(member).callsRuntime();
-    }
-
-    private boolean runsClaim(Member member) {
-        return model.statementsIn(member).stream().anyMatch(StatementRole::grantsClaim);
     }
 
     /** Returns what some values are made of, in their method and in its callers. */

@@ -36,7 +36,7 @@ public final class EpochOperands {
 
     public sealed interface Operand {}
 
-    public record InBody(Mention at) implements Operand {}
+    record InBody(Mention at) implements Operand {}
 
     /** A parameter of a method that a library implements. */
     record OfMethod(Member method, int position) implements Operand {}
@@ -51,9 +51,8 @@ public final class EpochOperands {
     private final EpochMentions columns;
     private final ClaimTypes types;
 
-    public EpochOperands(
-            DeclaredSql declared, MethodSummaries summaries, ClaimTypes types, Stream<String> epochColumns) {
-        this.types = types;
+    EpochOperands(DeclaredSql declared, MethodSummaries summaries, Stream<String> epochColumns) {
+        this.types = new ClaimTypes(declared.module());
         this.module = declared.module();
         this.graph = CallGraph.of(module);
         this.declared = declared;
@@ -61,7 +60,7 @@ public final class EpochOperands {
         this.columns = new EpochMentions(epochColumns);
     }
 
-    public List<Operand> in(Member member) {
+    List<Operand> in(Member member) {
         Callee callee = module.methods().callee(member);
         if (callee.claims() || member.isCompiled()) {
             return List.of();

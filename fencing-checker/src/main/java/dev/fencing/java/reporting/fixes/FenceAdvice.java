@@ -107,7 +107,7 @@ public record FenceAdvice(CallGraph graph, Declarations declarations, Function<C
         return callers.stream()
                 .filter(job ->
                         isSpringJob(job) && !new FencedJobMethods(graph).isJob(job) && takesAnnotation(job, callers))
-                .min(Comparator.comparing(PathMessages::name))
+                .min(Comparator.comparing(Member::sourceName))
                 .map(job -> Fix.shared(advice.annotate(job, advice.workOf(job)))
                         .needing(advice.setUp(SetUpStep.LEASE_TABLE)))
                 .orElse(Fix.NONE);

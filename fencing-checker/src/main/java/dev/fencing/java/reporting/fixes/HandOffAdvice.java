@@ -36,7 +36,7 @@ public record HandOffAdvice(CallGraph graph) {
     /** Returns how the jobs that call an asynchronous method keep its work. */
     Fix carryCalls(Member async) {
         // A listener that merely lost @Async might run after the commit, where its writes are not stored.
-        String name = PathMessages.name(async);
+        String name = async.sourceName();
         String change = FrameworkCalls.of(graph).isListener(async)
                 ? "Let the job call " + name + ", which is then no listener."
                 : "Make " + name + " an ordinary method.";
@@ -69,7 +69,7 @@ public record HandOffAdvice(CallGraph graph) {
 
     /** Returns the fix for an entry point that a framework may run on behalf of a job. */
     Optional<String> forEntryPoint(Member member) {
-        String condition = "If a job triggers " + PathMessages.name(member) + ", ";
+        String condition = "If a job triggers " + member.sourceName() + ", ";
         String reason = " An exemption or a second lease would let a stale job write.";
         if (isTriggered(member) || (FrameworkCalls.of(graph).isListener(member) && isBelowJob(Stream.of(member)))) {
             return Optional.of(condition + "move this write into that job." + reason);

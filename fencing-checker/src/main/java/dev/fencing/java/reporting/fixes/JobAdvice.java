@@ -97,7 +97,7 @@ public record JobAdvice(CallGraph graph) {
 
     /** Returns the step that gives a method its lease, and what that changes. */
     String annotate(Member member, Work work) {
-        String name = PathMessages.name(member);
+        String name = member.sourceName();
         List<String> heirs = heirsOfTimer(member);
         if (heirs.size() > 1) {
             return "Move the schedule of " + name + " to a method in each of its beans, or they would skip each other."

@@ -107,7 +107,7 @@ public final class LeaseFixes {
     }
 
     private static String list(Stream<Member> members) {
-        List<String> methods = members.map(PathMessages::name).distinct().toList();
+        List<String> methods = members.map(Member::sourceName).distinct().toList();
         return String.join(", ", methods.subList(0, Math.min(LISTED, methods.size())))
                 + (methods.size() > LISTED ? " and " + (methods.size() - LISTED) + " more" : "");
     }
@@ -197,7 +197,7 @@ public final class LeaseFixes {
                         : "\nThis name is also for " + list(partners.stream()) + ", so that they fence each other.")
                 + (rivals.isEmpty()
                         ? ""
-                        : "\n" + PathMessages.name(member) + " shares a write with " + list(rivals.stream())
+                        : "\n" + member.sourceName() + " shares a write with " + list(rivals.stream())
                                 + ". Jobs with different names do not fence each other; see 'explain scheduled-jobs'.");
     }
 

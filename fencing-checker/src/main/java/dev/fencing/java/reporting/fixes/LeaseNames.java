@@ -248,7 +248,7 @@ public final class LeaseNames {
     }
 
     private static String ownName(Member member) {
-        return inWords(PathMessages.name(member));
+        return inWords(member.sourceName());
     }
 
     private static String inWords(String method) {

@@ -47,7 +47,7 @@ public final class OrmMessages {
     }
 
     private static String makeOverridable(Member member) {
-        String name = PathMessages.name(member);
+        String name = member.sourceName();
         if (PathMessages.language(member) == Language.KOTLIN) {
             return "Make " + name + " a public, open function of an open bean class.";
         }

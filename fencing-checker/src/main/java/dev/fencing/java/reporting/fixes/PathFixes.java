@@ -150,7 +150,7 @@ public final class PathFixes {
     private Fix ofUnknown(ReportedPath route, List<PathStep> chain) {
         PathStep first = route.first();
         Member member = first.member();
-        String subject = "If " + (route.isMoved() ? PathMessages.name(member) : "it");
+        String subject = "If " + (route.isMoved() ? member.sourceName() : "it");
         boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
         if (WriterAdvice.isGeneric(first)
                 && contexts.of(member).stream().allMatch(each -> each.start() == Start.UNKNOWN)) {

@@ -7,7 +7,6 @@ import dev.fencing.java.jobs.execution.PathReceivers;
 import dev.fencing.java.jobs.execution.Placements;
 import dev.fencing.java.jobs.execution.SecondCallers;
 import dev.fencing.java.jobs.execution.Start;
-import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
 import dev.fencing.java.jobs.paths.PathStep;
 import dev.fencing.java.jobs.paths.PoolTracer;
 import dev.fencing.java.jobs.paths.Reach;
@@ -58,7 +57,7 @@ public record PathMessages(CallGraph graph) {
                 || !first.stream().allMatch(this::isUnused)) {
             return "";
         }
-        return " Nothing calls " + (first.size() == 1 ? name(first.get(0)) : "any of them")
+        return " Nothing calls " + (first.size() == 1 ? first.get(0).sourceName() : "any of them")
                 + (BuildVisibility.of(graph.module()) == BuildVisibility.WHOLE_BUILD
                         ? " in this build."
                         : " in this module.");
@@ -78,11 +77,6 @@ public record PathMessages(CallGraph graph) {
                 && !new SecondCallers(graph).areLikely(member)
                 && !new SecondCallers(graph).arePossible(member)
                 && !member.method().name().equals("main");
-    }
-
-    /** Returns the name of a member as messages show it, such as {@code Stock.reserve}. */
-    public static String name(Member member) {
-        return KotlinLibrary.sourceName(CodeSummaryBuilder.fullName(member));
     }
 
     public static Language language(Member member) {
@@ -165,9 +159,9 @@ public record PathMessages(CallGraph graph) {
     private String describe(PathStep step) {
         Member member = step.member();
         if (isAsynchronous(member)) {
-            return " The thread changes at the asynchronous " + name(member) + ".";
+            return " The thread changes at the asynchronous " + member.sourceName() + ".";
         } else if (inheritingAsync(step).isPresent()) {
-            return " " + name(inheritingAsync(step).orElseThrow())
+            return " " + inheritingAsync(step).orElseThrow().sourceName()
                     + " is asynchronous, because its bean has or inherits @Async.";
         }
         // An object of a task's class is no callback, and its step is the call that is given it.
@@ -176,9 +170,9 @@ public record PathMessages(CallGraph graph) {
                         ? new HandOffs(graph).around(member, step.at())
                         : step.at() instanceof Expression.Call own ? Optional.of(own) : Optional.empty();
         if (call.isEmpty()) {
-            return " " + name(member) + " keeps or returns the callback.";
+            return " " + member.sourceName() + " keeps or returns the callback.";
         }
-        String where = describe(call.get()) + " in " + name(member);
+        String where = describe(call.get()) + " in " + member.sourceName();
         return new HandOffs(graph).isCertain(member, step.at())
                 ? " The thread changes at " + where + "."
                 : " It is not known on which thread " + where + " runs its callback.";
@@ -192,7 +186,7 @@ public record PathMessages(CallGraph graph) {
     }
 
     public static String calls(List<PathStep> chain) {
-        List<String> names = chain.stream().map(step -> name(step.member())).toList();
+        List<String> names = chain.stream().map(step -> step.member().sourceName()).toList();
         int kept = LONGEST_CHAIN / 2;
         return names.size() < 2
                 ? ""

@@ -95,7 +95,7 @@ public final class UnmarkedEpochs {
                 && callee.parameterTypes().stream().noneMatch(EpochFields.of(module)::holdsClaim)
                 && holdsEpoch(callee.parameterTypes().get(position))) {
             places.add("the parameter "
-                    + method.method().parameters().get(position).name() + " of " + PathMessages.name(method));
+                    + method.method().parameters().get(position).name() + " of " + method.sourceName());
             graph.arguments(method, position).forEach(pending::add);
         }
     }

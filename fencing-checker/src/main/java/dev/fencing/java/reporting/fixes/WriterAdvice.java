@@ -36,7 +36,7 @@ public final class WriterAdvice {
         List<String> tables = List.of(table.name().toString());
         return isWriter(member)
                 ? extend(member, tables)
-                : "annotate " + (member.method().isPrivate() ? "its class" : PathMessages.name(member)) + " with "
+                : "annotate " + (member.method().isPrivate() ? "its class" : member.sourceName()) + " with "
                         + language.nonJobWriter(tables, false);
     }
 
@@ -79,7 +79,7 @@ public final class WriterAdvice {
     String on(Member member, Reach reach, List<String> tables) {
         return isWriter(member) && !reach.isCovered()
                 ? extend(member, tables) + "."
-                : "annotate " + PathMessages.name(member) + " with " + language.nonJobWriter(tables, false) + ".";
+                : "annotate " + member.sourceName() + " with " + language.nonJobWriter(tables, false) + ".";
     }
 
     /** Whether the table depends on a type argument, so that the method serves other tables too. */
@@ -93,7 +93,7 @@ public final class WriterAdvice {
 
     private static String extend(Member member, List<String> tables) {
         return "add \"" + String.join("\", \"", tables) + "\" to the tables of the @NonJobWriter on "
-                + PathMessages.name(member);
+                + member.sourceName();
     }
 
     /** A call that an object makes on itself passes no proxy. */

@@ -289,12 +289,12 @@ public final class CheckedWrites implements Paths.ClaimChecks {
             } else if (outer.kind() != GapKind.NO_CHECK) {
                 List<Site> open = unproved(call.member(), call.at(), table);
                 if (open.isEmpty()) {
-                    return GapKind.BEGUN_BY_CALLER.of(Gap.name(call.member()));
+                    return GapKind.BEGUN_BY_CALLER.of(call.member().sourceName());
                 }
                 boolean isOfOthers = open.stream()
                         .allMatch(site -> !isReported.test(site)
                                 && proof(call.member()).faults.containsKey(site));
-                gap = isOfOthers ? GapKind.BESIDE_UNPROVED.of(Gap.name(call.member())) : outer;
+                gap = isOfOthers ? GapKind.BESIDE_UNPROVED.of(call.member().sourceName()) : outer;
             }
         }
         return gap;

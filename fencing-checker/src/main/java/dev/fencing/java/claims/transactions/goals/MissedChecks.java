@@ -92,7 +92,7 @@ final class MissedChecks implements Goal, MissListener, GapListener {
                         statement,
                         Objects.requireNonNull(tables.get(statement)),
                         "The write at " + statement.describe() + " commits although the claim check in "
-                                + Gap.name(hidingHelper.get()) + " has found no row, so a stale worker makes it too.",
+                                + hidingHelper.get().sourceName() + " has found no row, so a stale worker makes it too.",
                         "Let that method throw an unchecked exception if it finds no row, or return the answer and test it here.");
             }
             return new WorkerFaults.Fault(

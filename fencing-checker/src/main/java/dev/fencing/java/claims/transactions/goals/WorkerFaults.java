@@ -230,7 +230,7 @@ public final class WorkerFaults {
                 whole,
                 whole,
                 declarations.claims().get(0).name(),
-                "It is not known for " + Gap.name(member) + " whether " + question + ", because "
+                "It is not known for " + member.sourceName() + " whether " + question + ", because "
                         + Gap.TOO_LONG.problem() + ".",
                 Gap.TOO_LONG.fix()));
     }

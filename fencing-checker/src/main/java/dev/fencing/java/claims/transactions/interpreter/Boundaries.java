@@ -64,14 +64,14 @@ record Boundaries(Interpreter run) {
                     self,
                     state,
                     true,
-                    Gap.name(method),
+                    method.sourceName(),
                     (inner, handle, start) -> code.run(inner, self.with(handle.handle()), start));
         }
         List<State.Result> results = new ArrayList<>();
         if (proxied.mayBypass()) {
             results.addAll(code.run(
                     advice.transaction().isPresent()
-                            ? frame.with(frame.scope().doubting(GapKind.BYPASSED_PROXY.of(Gap.name(method))))
+                            ? frame.with(frame.scope().doubting(GapKind.BYPASSED_PROXY.of(method.sourceName())))
                             : frame,
                     self,
                     state));
@@ -92,7 +92,7 @@ record Boundaries(Interpreter run) {
 
     private List<State.Result> advised(Frame frame, Member method, Span at, TrackedValue self, State state, Code code) {
         ProxyAdvice advice = run.model.spring().advice(method);
-        advice.doubt().filter(any -> run.model.has(method, Effect.CHECKS)).ifPresent(run.hooks.flaws::flaw);
+        advice.doubt().filter(any -> run.model.has(method, Effect.CHECKS)).ifPresent(doubt -> run.hooks.flaws.flaw(Gap.ofProxy(method, doubt)));
         Code intercepted = (outer, object, entry) ->
                 intercepted(outer, entry, advice.isInterceptedInside(), (inner, start) -> code.run(inner, self, start));
         if (advice.transaction().isEmpty()) {
@@ -112,7 +112,7 @@ record Boundaries(Interpreter run) {
                 at,
                 isKnown ? rules.propagation() : Propagation.UNKNOWN,
                 rules::rollsBack,
-                Gap.name(method),
+                method.sourceName(),
                 state,
                 (inner, status, start) ->
                         intercepted.run(inner.with(inner.scope().inAspect()), self, start));

@@ -39,7 +39,7 @@ public final class Prover {
                         goal.assumed(),
                         () -> budget.attempt(() -> new Interpreter(this, goal, hooks, member).run(proxied)));
         DiagnosticProperties.record(() -> DiagnosticProperties.lineOfProof(
-                goal.getClass().getSimpleName() + "(" + Gap.name(member) + ")", budget));
+                goal.getClass().getSimpleName() + "(" + member.sourceName() + ")", budget));
         if (!isComplete) {
             hooks.sites.giveUp(member.method().span(), Gap.TOO_LONG);
         }

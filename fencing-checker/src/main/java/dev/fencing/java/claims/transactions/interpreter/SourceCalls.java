@@ -264,7 +264,7 @@ record SourceCalls(Interpreter run) {
 
     private List<State.Result> sent(Invocation invocation, Member target, State entry) {
         State state = run.model.has(target, Effect.MAY_COMMIT)
-                ? run.ends.mayCommit(entry, Gap.mayCommit("a statement of " + Gap.name(target)))
+                ? run.ends.mayCommit(entry, Gap.mayCommit("a statement of " + target.sourceName()))
                 : entry;
         State failed = state.updateAll(Transaction::restarted);
         invocation.frame().exits().raise(failed, ThrownType.OF_DATABASE);

@@ -71,7 +71,7 @@ public final class TransactionModel {
     public TransactionModel(CallGraph graph, ExecutedSql sql, Predicate<Member> reachesJavaCheck) {
         this.graph = graph;
         this.sql = sql;
-        this.spring = new SpringModel(graph, sql);
+        this.spring = new SpringModel(graph, sql.declared());
         this.types = new ClaimTypes(graph.module());
         this.keyFields = new KeyFields(this);
         this.buffers = new FieldsBetweenJobs(this);
@@ -224,9 +224,7 @@ public final class TransactionModel {
     }
 
     public Stream<Member> calleesAt(Member caller, Expression call) {
-        return links().from(caller).stream()
-                .filter(link -> link.call().span().equals(call.span()))
-                .map(Links.Link::callee);
+        return links().calleesAt(caller, call);
     }
 
     /** Returns the methods that a call may run. A declaration is not among them if the sources implement it. */

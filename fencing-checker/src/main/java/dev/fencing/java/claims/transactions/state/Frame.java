@@ -122,6 +122,6 @@ public record Frame(Call call, int context, Scope scope, List<String> checked, E
 
     /** Returns the name of the method for a message. */
     public String name() {
-        return Gap.name(member());
+        return member().sourceName();
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.java.claims.transactions.statements;
 
+import dev.fencing.java.jobs.spring.LibraryImplementations;
 import dev.fencing.finding.WriteContext;
 import dev.fencing.java.budget.Budget;
 import dev.fencing.java.claims.transactions.state.Invocation;
@@ -52,7 +53,7 @@ import java.util.stream.Stream;
  * <p>A query counts as a check only if it reaches the database. So one that a mapper's cache may answer, or that
  * Hibernate may lock only after reading, is none.
  */
-public final class DeclaredStatements {
+public final class DeclaredStatements implements LibraryImplementations {
 
     private record Text(ParsedSql text, SqlUse use) {}
 
@@ -70,7 +71,7 @@ public final class DeclaredStatements {
         this.graph = CallGraph.of(module);
     }
 
-    /** Whether a library implements a method, by its annotations, its name or a mapper file. */
+    @Override
     public boolean isDeclaration(Member method) {
         return !method.hasBody()
                 && (!of(method).isEmpty() || isRepository(method.className()) || isMapper(method.className()));
@@ -89,12 +90,14 @@ public final class DeclaredStatements {
                 || annotations(method).anyMatch(StatementApis::isOfMapper);
     }
 
+    @Override
     public boolean isRepository(String type) {
         List<String> types = module.withSupertypes(type);
         return types.stream().anyMatch(StatementApis::isRepository)
                 && types.stream().noneMatch(DataSources::isReactive);
     }
 
+    @Override
     public boolean isMapper(String type) {
         return module.signature(type)
                 .filter(new MapperInterfaces(module)::isMapper)
