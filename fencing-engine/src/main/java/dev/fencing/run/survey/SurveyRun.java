@@ -98,7 +98,7 @@ public final class SurveyRun {
                 new ProgramCheck(build, program, today, progress).run(protocols);
         results.keySet().retainAll(program.checked());
         progress.now("following the jobs");
-        List<SurveyedJob> found = program.sources().jobs();
+        List<SurveyedJob> found = program.sourceCheck().jobs();
         Set<String> files = found.stream().map(SurveyedJob::path).collect(Collectors.toSet());
         KotlinFindings kotlin = new KotlinFindings(program);
         results.forEach((module, result) -> {

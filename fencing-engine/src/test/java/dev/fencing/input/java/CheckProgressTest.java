@@ -1,5 +1,6 @@
 package dev.fencing.input.java;
 
+import dev.fencing.run.check.sources.JavaSourceCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.sql.tables.Declarations;
@@ -27,7 +28,7 @@ final class CheckProgressTest {
         LocalDate today = LocalDate.of(2026, 1, 1);
         List<String> lines = new ArrayList<>();
 
-        JavaSources.read(List.of(job, store), List.of(), List.of(), OptionalInt.empty())
+        new JavaSourceCheck(JavaSources.read(List.of(job, store), List.of(), List.of(), OptionalInt.empty()))
                 .check(
                         tables,
                         new SqlRules(tables, today),

@@ -1,5 +1,6 @@
 package dev.fencing.input.java;
 
+import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.sql.tables.Declarations;
 import dev.fencing.sqlrules.check.SqlRules;
@@ -18,7 +19,7 @@ public final class SourceCheck {
     }
 
     public static CheckResult of(JavaSources sources, Declarations tables, SqlRules checker, LocalDate today) {
-        return sources.check(tables, checker, today, Set.of(), Map.of(), Map.of(), Set.of(), List.of(), path -> {})
+        return new JavaSourceCheck(sources).check(tables, checker, today, Set.of(), Map.of(), Map.of(), Set.of(), List.of(), path -> {})
                 .result();
     }
 }

@@ -31,7 +31,7 @@ final class FirstGuardsTest extends MigratedProject {
         assertThat(printed(migrate(driver))).contains("Wrote").doesNotContain("first guards");
     }
 
-    private static String printed(MigrationRun.Result result) {
+    private static String printed(MigrationResult result) {
         StringBuilder text = new StringBuilder();
         result.print(text::append);
         return text.toString();

@@ -27,7 +27,7 @@ class FlywayMigrationTest extends MigratedProject {
         resource("db/migration/V001__init.sql", CREATE + "CREATE TABLE stock (sku INT);");
         resource("db/migration/V002__seed.sql", "INSERT INTO account VALUES (1, 0);");
 
-        MigrationRun.Result first = migrate(driver);
+        MigrationResult first = migrate(driver);
         assertThat(written(first)).containsExactly("db/migration/V003__fencing.sql");
         assertThat(read("db/migration/V003__fencing.sql")).contains("fencing_lease", "fencing_guard_account");
         assertSettled(driver);
@@ -56,7 +56,7 @@ class FlywayMigrationTest extends MigratedProject {
         dialect = option;
         resource("db/migration/V1__init.sql", CREATE);
 
-        MigrationRun.Result result = migrate(driver, "h2");
+        MigrationResult result = migrate(driver, "h2");
 
         assertThat(written(result))
                 .containsExactly("db/fencing/" + production + "/V2__fencing.sql", "db/fencing/h2/V2__fencing.sql");
@@ -81,7 +81,7 @@ class FlywayMigrationTest extends MigratedProject {
         resource("sql/common/V1__init.sql", CREATE);
         resource("sql/postgresql/V1.1__index.sql", "CREATE INDEX i ON account (balance);");
 
-        MigrationRun.Result result = migrate("postgresql", "h2");
+        MigrationResult result = migrate("postgresql", "h2");
 
         assertThat(written(result)).containsExactly("sql/postgresql/V1.2__fencing.sql", "sql/h2/V1.2__fencing.sql");
         assertThat(result.steps()).isEmpty();
@@ -153,7 +153,7 @@ class FlywayMigrationTest extends MigratedProject {
                 List.of(new Library("org.flywaydb", "flyway-core", false)),
                 List.of(new Library("org.postgresql", "postgresql", false)));
 
-        MigrationRun.Result result =
+        MigrationResult result =
                 MigrationRun.of(List.of(new BuildModule(project().build(), () -> flyway)), MigrationOptions.NONE, NOW);
 
         assertThat(written(result)).containsExactly("db/migration/V2__fencing.sql");
@@ -185,7 +185,7 @@ class FlywayMigrationTest extends MigratedProject {
 
     @Test
     void withoutAnySchemaAPlainScriptIsWritten() {
-        MigrationRun.Result result = migrate("postgresql");
+        MigrationResult result = migrate("postgresql");
 
         assertThat(written(result)).containsExactly("db/fencing/postgresql.sql");
         assertThat(result.messages()).anyMatch(message -> message.contains("-Dfencing.migrations"));

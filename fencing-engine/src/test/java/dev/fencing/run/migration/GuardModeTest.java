@@ -136,7 +136,7 @@ final class GuardModeTest extends MigratedProject {
         assertThat(written(run("postgresql", "enforce", null))).containsExactly("db/fencing/postgresql-enforce.sql");
         assertThat(observed()).isEmpty();
 
-        MigrationRun.Result back = run("postgresql", "observe", null);
+        MigrationResult back = run("postgresql", "observe", null);
         assertThat(back.written()).isEmpty();
         assertThat(back.steps()).anyMatch(step -> step.startsWith("Run db/fencing/postgresql-observe.sql"));
         assertThat(printed(back)).contains("UPDATE fencing_guard_mode SET mode = 'observe'");
@@ -215,7 +215,7 @@ final class GuardModeTest extends MigratedProject {
                 .hasMessageContaining("'acount', which is not a declared");
     }
 
-    private MigrationRun.Result run(String driver, @Nullable String mode, @Nullable String only) {
+    private MigrationResult run(String driver, @Nullable String mode, @Nullable String only) {
         return MigrationRun.of(
                 List.of(new BuildModule(project().build(), () -> drivers(driver))),
                 MigrationOptions.of(mode, only, null),
@@ -226,7 +226,7 @@ final class GuardModeTest extends MigratedProject {
         return project().check().coverage().guards().observed();
     }
 
-    private static String printed(MigrationRun.Result result) {
+    private static String printed(MigrationResult result) {
         List<String> lines = new ArrayList<>();
         result.print(lines::add, lines::add);
         return String.join("\n", lines);

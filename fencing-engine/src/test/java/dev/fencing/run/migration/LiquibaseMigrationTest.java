@@ -28,10 +28,10 @@ class LiquibaseMigrationTest extends MigratedProject {
         resource("db/" + master, text.formatted(""));
         resource("db/changes/007-init.sql", INIT);
 
-        MigrationRun.Result result = migrate("postgresql", "h2");
+        MigrationResult result = migrate("postgresql", "h2");
 
         assertThat(written(result)).containsExactly("db/changes/008-fencing.sql");
-        MigrationRun.Result again = migrate("postgresql", "h2");
+        MigrationResult again = migrate("postgresql", "h2");
         assertThat(again.written()).isEmpty();
         assertThat(again.steps()).isEqualTo(result.steps()).hasSize(1);
 
@@ -69,7 +69,7 @@ class LiquibaseMigrationTest extends MigratedProject {
         resource("db/master.xml", "<databaseChangeLog><includeAll path='db/changes'/></databaseChangeLog>");
         resource("db/changes/" + existing, INIT);
 
-        MigrationRun.Result result = migrate("mariadb-java-client", "h2");
+        MigrationResult result = migrate("mariadb-java-client", "h2");
 
         assertThat(written(result)).containsExactly("db/changes/" + expected);
         assertThat(result.steps()).isEmpty();
@@ -86,7 +86,7 @@ class LiquibaseMigrationTest extends MigratedProject {
         resource("db/master.xml", "<databaseChangeLog>" + entries + "</databaseChangeLog>");
         resource("db/changes/1-init.sql", INIT);
 
-        MigrationRun.Result result = migrate("postgresql");
+        MigrationResult result = migrate("postgresql");
 
         assertThat(written(result)).containsExactly("db/fencing.sql");
         assertThat(result.steps()).singleElement().asString().contains("<include file=\"fencing.sql\"");

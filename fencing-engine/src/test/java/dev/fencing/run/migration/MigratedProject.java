@@ -71,13 +71,13 @@ public abstract class MigratedProject extends CheckedFolder {
         return Files.readString(folder.resolve(RESOURCES + path));
     }
 
-    protected MigrationRun.Result migrate(String... drivers) {
+    protected MigrationResult migrate(String... drivers) {
         return MigrationRun.of(
                 List.of(new BuildModule(project().build(), () -> drivers(drivers))), MigrationOptions.NONE, NOW);
     }
 
     /** Returns the new files, relative to the resources. */
-    protected List<String> written(MigrationRun.Result result) {
+    protected List<String> written(MigrationResult result) {
         return result.written().stream()
                 .map(file -> ReportPath.of(folder.resolve(RESOURCES), file))
                 .toList();

@@ -33,7 +33,7 @@ class MigrationsOnH2Test extends MigratedProject {
         resource("application-prod.properties", "spring.datasource.url=jdbc:postgresql://db/shop");
         write("src/" + file, settings);
 
-        MigrationRun.Result result = migrateWithH2InTests();
+        MigrationResult result = migrateWithH2InTests();
 
         assertThat(written(result)).containsExactly("db/migration/V2__fencing.sql");
         assertThat(result.steps()).anyMatch(step -> step.contains("allow-fixtures=true"));
@@ -99,7 +99,7 @@ class MigrationsOnH2Test extends MigratedProject {
                 .doesNotContain("dbms:h2");
     }
 
-    private MigrationRun.Result migrateWithH2InTests() {
+    private MigrationResult migrateWithH2InTests() {
         RuntimeLibraries libraries = new RuntimeLibraries(
                 List.of(new Library("example", "postgresql", false), new Library("example", "h2", true)), List.of());
         return MigrationRun.of(

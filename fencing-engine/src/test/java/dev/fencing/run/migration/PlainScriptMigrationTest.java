@@ -16,7 +16,7 @@ final class PlainScriptMigrationTest extends MigratedProject {
     void eachDatabaseGetsACompleteScript() throws IOException {
         resource("db/h2/schema.sql", CREATE);
 
-        MigrationRun.Result result = migrate("postgresql", "mysql-connector-j", "h2");
+        MigrationResult result = migrate("postgresql", "mysql-connector-j", "h2");
 
         assertThat(written(result))
                 .containsExactlyInAnyOrder("db/fencing/postgresql.sql", "db/fencing/mysql.sql", "db/fencing/h2.sql");

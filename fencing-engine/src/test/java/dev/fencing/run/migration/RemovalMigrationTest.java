@@ -163,7 +163,7 @@ final class RemovalMigrationTest extends MigratedProject {
         assertThat(migrate("postgresql").warnings()).singleElement().asString().contains("drops the guards of account");
     }
 
-    private MigrationRun.Result migrateWithoutProfile(@Nullable String removed) {
+    private MigrationResult migrateWithoutProfile(@Nullable String removed) {
         return MigrationRun.of(
                 List.of(new BuildModule(project().build(), () -> drivers("postgresql"))),
                 MigrationOptions.NONE.removing(removed, List.of("the profile billing")),

@@ -44,7 +44,7 @@ final class RequestTableGuardsTest extends MigratedProject {
     void onlyTheOtherTableGetsGuards(@Nullable String mode) throws IOException {
         resource(FIRST, SCHEMA);
 
-        MigrationRun.Result result = migrateIn(mode, "postgresql");
+        MigrationResult result = migrateIn(mode, "postgresql");
 
         assertThat(read("db/migration/V2__fencing.sql")).contains("account").doesNotContain("ledger");
         assertThat(result.deployment()).singleElement().asString().doesNotContain("ledger");
@@ -162,7 +162,7 @@ final class RequestTableGuardsTest extends MigratedProject {
         tables = BOTH;
     }
 
-    private MigrationRun.Result migrateIn(@Nullable String mode, String driver) {
+    private MigrationResult migrateIn(@Nullable String mode, String driver) {
         return MigrationRun.of(
                 List.of(new BuildModule(project().build(), () -> drivers(driver))),
                 MigrationOptions.of(mode, null, null),

@@ -1,5 +1,6 @@
 package dev.fencing.run.check.complete;
 
+import dev.fencing.run.check.sources.MappingFileChecks;
 import dev.fencing.database.guards.check.BrokenGuards;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.FaultKind;
@@ -73,7 +74,7 @@ public final class ReportCompletion {
         InputAccount account = new InputAccount(
                 inputs,
                 current,
-                sources.ofUnknownEntities(inputs.entityWrites(), declarations, today),
+                new MappingFileChecks(sources).ofUnknownEntities(inputs.entityWrites(), declarations, today),
                 new DialectChooser(config.dialect(), program.drivers()).of(SqlText.of("")));
         BrokenGuards guards = BrokenGuards.in(inputs, declarations);
         CheckResult foreign = ForeignDeclarations.in(inputs, declarations, config.frontEnd());

@@ -1,9 +1,9 @@
 package dev.fencing.run.check.find;
 
+import dev.fencing.java.claims.AssumptionTrial;
 import dev.fencing.finding.FenceChoice;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Severity;
-import dev.fencing.input.java.JavaSources;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.run.check.read.LoadedModule;
@@ -37,7 +37,7 @@ public final class AssumptionSearch {
         found.values().forEach(each -> fences.keepPredicates(each.result().sites()));
         List<Finding> all = ProgramCheck.findings(found);
         List<Finding> open = all.stream()
-                .filter(each -> check.hasClaimTable() && JavaSources.mayExplain(each))
+                .filter(each -> check.hasClaimTable() && AssumptionTrial.mayExplain(each))
                 .toList();
         open.forEach(each -> trials.put(each, () -> done.computeIfAbsent(check, key -> check.trial(all, shared))));
         return !open.isEmpty();
@@ -47,7 +47,7 @@ public final class AssumptionSearch {
     public Report explained(Function<UnaryOperator<ReportedFinding>, Report> report) {
         hasStoppedTrial = false;
         Report result = report.apply(this::explained);
-        return hasStoppedTrial ? result.withNote(JavaSources.trialStopped()) : result;
+        return hasStoppedTrial ? result.withNote(AssumptionTrial.STOPPED) : result;
     }
 
     private ReportedFinding explained(ReportedFinding reported) {

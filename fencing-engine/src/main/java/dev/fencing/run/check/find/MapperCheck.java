@@ -1,5 +1,6 @@
 package dev.fencing.run.check.find;
 
+import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.finding.Bindings;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.CheckResult;
@@ -11,7 +12,6 @@ import dev.fencing.finding.Notation;
 import dev.fencing.finding.Provenance;
 import dev.fencing.finding.Rule;
 import dev.fencing.finding.WriteSite;
-import dev.fencing.input.java.JavaSources;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.tables.Declarations;
@@ -177,7 +177,7 @@ final class MapperCheck {
             CheckResult found,
             List<Result> mappers,
             BiFunction<String, String, List<CallPaths.Entry>> jobs,
-            JavaSources sources) {
+            JavaSourceCheck sources) {
         return ResultFilters.map(found, finding -> {
             Place place = new Place(finding.path(), finding.start());
             List<String> ids = mappers.stream()

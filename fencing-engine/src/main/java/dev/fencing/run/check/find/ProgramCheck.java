@@ -1,5 +1,7 @@
 package dev.fencing.run.check.find;
 
+import dev.fencing.run.check.sources.JavaSourceCheck;
+import dev.fencing.run.check.sources.MappingFileChecks;
 import dev.fencing.database.guards.ScriptedGuard;
 import dev.fencing.database.histories.MigrationCheck;
 import dev.fencing.database.migrations.LeaseTable;
@@ -59,7 +61,9 @@ public final class ProgramCheck {
 
     private final Program program;
     private final List<LoadedModule> group;
+    private final JavaSourceCheck sourceCheck;
     private final JavaSources sources;
+    private final MappingFileChecks mappings;
     private final Declarations declarations;
     private final LocalDate today;
     private final Progress progress;
@@ -83,7 +87,9 @@ public final class ProgramCheck {
         progress.now("parsing " + CountPhrases.of(files, "source file"));
         this.program = program;
         this.group = build.inGroup(program.tableGroup());
-        this.sources = program.sources();
+        this.sourceCheck = program.sourceCheck();
+this.sources = sourceCheck.sources();
+this.mappings = new MappingFileChecks(sources);
         this.declarations = build.declarations(program);
         this.today = today;
         this.progress = progress;
@@ -92,10 +98,12 @@ public final class ProgramCheck {
         this.acceptsAll = build.acceptsAll();
     }
 
-    private ProgramCheck(ProgramCheck first, JavaSources sources) {
+    private ProgramCheck(ProgramCheck first, JavaSourceCheck sourceCheck) {
         this.program = first.program;
         this.group = first.group;
-        this.sources = sources;
+        this.sourceCheck = sourceCheck;
+this.sources = sourceCheck.sources();
+this.mappings = new MappingFileChecks(sources);
         this.declarations = first.declarations;
         this.today = first.today;
         this.progress = first.progress;
@@ -128,7 +136,7 @@ public final class ProgramCheck {
         ProtocolView view = new ProtocolView(program, group);
         protocols.locateBy(view::line);
         Map<LoadedModule, Found> found = checker.addingTo(protocols).acrossStatements(each -> check(each, known));
-        known.selfContained().addAll(sources.selfContained());
+        known.selfContained().addAll(sourceCheck.selfContained());
         if (!declarations.claims().isEmpty()) {
             view.unreadFile().ifPresent(path -> protocols.addUnread(Optional.empty(), path));
             found.values()
@@ -148,7 +156,7 @@ public final class ProgramCheck {
             // No verdict may rely on what a trial finds.
             return new SharedWork.Known(known.schema(), known.indirect());
         }
-        sources.skipUnrelated(known.selfContained());
+        sourceCheck.skipUnrelated(known.selfContained());
         return known;
     }
 
@@ -160,12 +168,12 @@ public final class ProgramCheck {
         return declarations.claims().stream()
                 .map(steps::of)
                 .filter(each -> !each.steps().isEmpty())
-                .flatMap(each -> sources.named(each).stream())
+                .flatMap(each -> sourceCheck.named(each).stream())
                 .toList();
     }
 
     void offerFences(FenceChoice choice) {
-        sources.offerFences(choice, beforeStages);
+        sourceCheck.offerFences(choice, beforeStages);
         choice.keepGuards(guardedTables(group, declarations));
     }
 
@@ -192,7 +200,7 @@ public final class ProgramCheck {
 
     /** Checks the program again, with every premise granted. */
     Optional<Function<Finding, ExplainedFinding>> trial(List<Finding> before, Optional<ProtocolCollector> shared) {
-        return sources.trial(
+        return sourceCheck.trial(
                 before,
                 assuming -> findings(new ProgramCheck(this, assuming).run(shared)),
                 new ProtocolView(program, group)::line);
@@ -234,7 +242,7 @@ public final class ProgramCheck {
         List<MapperCheck.Result> mappers = new ArrayList<>();
         SqlRules ofCode = indirect.inform(checker.withSchema(known.schema()));
         if (!methods.isEmpty() && !declarations.claims().isEmpty()) {
-            sources.followLocks(
+            sourceCheck.followLocks(
                     declarations,
                     ofCode,
                     today,
@@ -244,7 +252,7 @@ public final class ProgramCheck {
         for (LoadedModule module : program.judged()) {
             SqlRules afterwards = indirect.inform(checker.withSchema(schema(module)));
             MapperCheck.Result own = new MapperCheck(
-                            afterwards, declarations, methods, sources.checkedTypes(), sources::runsOnlyInJobs)
+                            afterwards, declarations, methods, sources.checkedTypes(), mappings::runsOnlyInJobs)
                     .check(module.inputs().statements(), List.of());
             mappers.add(own);
             // Another module's migration may create a view, which only the shared schema has.
@@ -261,12 +269,12 @@ public final class ProgramCheck {
         known.unrelated().addAll(others.unrelated());
         mappers.add(others);
         NamedWriteCollector named =
-                new NamedWriteCollector(sources.size() == 0 ? Map.of() : results, declarations, methods.keySet());
-        JavaSources.Checked java = java(ofCode, mappers, named.all());
+                new NamedWriteCollector(sources.files().isEmpty() ? Map.of() : results, declarations, methods.keySet());
+        JavaSourceCheck.Checked java = java(ofCode, mappers, named.all());
         KotlinFindings kotlin = new KotlinFindings(program);
         Map<LoadedModule, CheckResult> sql = new LinkedHashMap<>();
         results.forEach((module, own) ->
-                sql.put(module, MapperCheck.withJobs(ResultMerger.all(own), mappers, java.jobs(), sources)));
+                sql.put(module, MapperCheck.withJobs(ResultMerger.all(own), mappers, java.jobs(), sourceCheck)));
         beforeStages = Stream.concat(Stream.of(java.result()), sql.values().stream())
                 .flatMap(each -> each.findings().stream())
                 .toList();
@@ -280,18 +288,18 @@ public final class ProgramCheck {
                 kotlin,
                 new SequenceEpochs(group, declarations),
                 module -> new KotlinComments(
-                        module, strings -> sources.checkLookedUp(strings, declarations, ofCode, today)),
+                        module, strings -> mappings.checkLookedUp(strings, declarations, ofCode, today)),
                 (module, result) -> migrations(module, checker).inHistory(result));
         Map<LoadedModule, Found> found = new LinkedHashMap<>();
         List<WriteSite> sites = Stream.concat(
                         Stream.of(java.result()), mappers.stream().map(MapperCheck.Result::found))
                 .flatMap(each -> each.sites().stream())
                 .toList();
-        JavaSources.Checked counters = incomparableEpochs(sites);
+        JavaSourceCheck.Checked counters = incomparableEpochs(sites);
         CheckResult refused =
-                new RefusedCode(program, group, statements().toList(), acceptsAll).in(sites, declarations, sources);
+                new RefusedCode(program, group, statements().toList(), acceptsAll).in(sites, declarations, sourceCheck);
         // This moves some writes, so it comes after the guards have judged the code around them.
-        CheckResult listed = sources.withUnleasedJobs(java.result());
+        CheckResult listed = sourceCheck.withUnleasedJobs(java.result());
         stages.apply(listed.and(counters.result()).and(refused)).forEach((module, result) -> {
             Set<String> paths = module.sourcePaths();
             List<ReportedEntryPoint> entryPoints = Stream.concat(
@@ -317,13 +325,13 @@ public final class ProgramCheck {
                         progress.counting("script", inputs.scripts().size()))));
         progress.now("checking mappers and queries");
         results.add(mappers);
-        results.add(sources.checkQueries(inputs.entityWrites(), declarations, afterwards, today));
-        results.add(sources.checkLookedUp(inputs.lookedUp(), declarations, afterwards, today));
-        results.add(sources.checkRelations(inputs.mapped(), declarations, today));
+        results.add(mappings.checkQueries(inputs.entityWrites(), declarations, afterwards, today));
+        results.add(mappings.checkLookedUp(inputs.lookedUp(), declarations, afterwards, today));
+        results.add(mappings.checkRelations(inputs.mapped(), declarations, today));
         return results;
     }
 
-    private JavaSources.Checked java(SqlRules checker, List<MapperCheck.Result> mappers, List<NamedWrite> named) {
+    private JavaSourceCheck.Checked java(SqlRules checker, List<MapperCheck.Result> mappers, List<NamedWrite> named) {
         Set<String> withUpdateCount = new HashSet<>();
         Map<String, List<TableName>> leftToCallers = new HashMap<>();
         for (MapperCheck.Result each : mappers) {
@@ -334,8 +342,8 @@ public final class ProgramCheck {
                             .addAll(tables));
         }
         CheckResult unseen =
-                sources.checkMappers(statements().map(MapperStatement::method).collect(Collectors.toSet()));
-        JavaSources.Checked java = sources.check(
+                mappings.checkMappers(statements().map(MapperStatement::method).collect(Collectors.toSet()));
+        JavaSourceCheck.Checked java = sourceCheck.check(
                 declarations,
                 checker,
                 today,
@@ -345,11 +353,11 @@ public final class ProgramCheck {
                 MapperStatement.unreliable(statements().toList()),
                 named,
                 progress::now);
-        return new JavaSources.Checked(unseen.and(java.result()), java.entryPoints(), java.followed(), java.jobs());
+        return new JavaSourceCheck.Checked(unseen.and(java.result()), java.entryPoints(), java.followed(), java.jobs());
     }
 
-    private JavaSources.Checked incomparableEpochs(List<WriteSite> sites) {
-        return sources.checkCounters(
+    private JavaSourceCheck.Checked incomparableEpochs(List<WriteSite> sites) {
+        return sourceCheck.checkCounters(
                 declarations,
                 sites.stream(),
                 Stream.concat(group.stream(), program.read().stream())

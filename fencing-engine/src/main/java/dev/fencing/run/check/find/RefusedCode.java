@@ -1,5 +1,6 @@
 package dev.fencing.run.check.find;
 
+import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.database.guards.GuardMode;
 import dev.fencing.database.guards.GuardState;
@@ -11,7 +12,6 @@ import dev.fencing.finding.Finding;
 import dev.fencing.finding.Fix;
 import dev.fencing.finding.Rule;
 import dev.fencing.finding.WriteSite;
-import dev.fencing.input.java.JavaSources;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.report.CountPhrases;
 import dev.fencing.run.check.read.BaselineLookup;
@@ -58,7 +58,7 @@ record RefusedCode(Program program, List<LoadedModule> group, List<MapperStateme
     private record Refused(UnmarkedWriters.Writer writer, String kind, Need need) {}
 
     /** Returns one finding for each table. A write that is an error already is not among them. */
-    CheckResult in(List<WriteSite> sites, Declarations declarations, JavaSources sources) {
+    CheckResult in(List<WriteSite> sites, Declarations declarations, JavaSourceCheck sources) {
         List<GuardState> states = sites.isEmpty() ? List.of() : guards(group);
         if (states.isEmpty()) {
             return CheckResult.empty();

@@ -1,5 +1,12 @@
 package dev.fencing.run.check.read;
 
+import dev.fencing.java.program.declarations.MappedTables;
+import dev.fencing.java.jobs.execution.RuntimePresence;
+import dev.fencing.java.program.declarations.AbsentTables;
+import dev.fencing.java.JavaProgram;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.run.check.sources.JavaSourceCheck;
+import dev.fencing.java.jobs.execution.XmlPools;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.java.FileRelations;
@@ -34,6 +41,7 @@ public final class Program implements AutoCloseable {
     private final Map<LoadedModule, Program> otherUsers = new HashMap<>();
     private @Nullable ProjectClassPath classPath;
     private @Nullable JavaSources sources;
+    private @Nullable JavaSourceCheck sourceCheck;
     private @Nullable Declarations annotated;
 
     /**
@@ -147,18 +155,32 @@ public final class Program implements AutoCloseable {
                             path -> Optional.ofNullable(moduleOfFile.get(path)),
                             this::isCalledElsewhere),
                     trees);
-            sources.configureNames(names.prefixes(), names::isInSchema);
-            sources.disableOpenInView(this::disablesOpenInView);
-            sources.configureXmlPools(read.stream()
-                    .flatMap(each -> each.inputs().names().xmlPools().stream())
-                    .toList());
-            sources.configureRuntime(this::applicationWithoutRuntime);
-            sources.configureAbsentTables(names::repairIfAbsent);
-            sources.configureDynamicPools(read.stream()
-                    .flatMap(each -> each.inputs().names().primaryPools().stream())
-                    .toList());
+            configure(sources.program());
         }
         return sources;
+    }
+
+    /** Tells the analysis what the settings and migrations of the modules say. */
+    private void configure(JavaProgram java) {
+        ProgramIndex index = java.index();
+        MappedTables.configure(index, names.prefixes(), names::isInSchema);
+        java.disableOpenInView(this::disablesOpenInView);
+        List<NameSettings> settings = read.stream().map(each -> each.inputs().names()).toList();
+        new XmlPools(Set.copyOf(settings.stream().flatMap(each -> each.xmlPools().stream()).toList())).applyTo(index);
+        new RuntimePresence(this::applicationWithoutRuntime).applyTo(index);
+        new AbsentTables(names::repairIfAbsent).applyTo(index);
+        List<List<String>> primaryPools = settings.stream().flatMap(each -> each.primaryPools().stream()).toList();
+        if (!primaryPools.isEmpty()) {
+            java.configureDynamicPools(primaryPools.stream().flatMap(List::stream).toList());
+        }
+    }
+
+    /** Returns the check of the sources, which remembers its last run. */
+    public JavaSourceCheck sourceCheck() {
+        if (sourceCheck == null) {
+            sourceCheck = new JavaSourceCheck(sources());
+        }
+        return sourceCheck;
     }
 
     /** Names the libraries that the analysis has failed to read. */
@@ -243,6 +265,7 @@ public final class Program implements AutoCloseable {
         otherUsers.values().forEach(Program::close);
         otherUsers.clear();
         sources = null;
+        sourceCheck = null;
         if (classPath != null) {
             classPath.close();
             classPath = null;

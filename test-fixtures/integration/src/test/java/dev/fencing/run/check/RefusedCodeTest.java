@@ -1,5 +1,6 @@
 package dev.fencing.run.check;
 
+import dev.fencing.run.migration.MigrationResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.finding.Finding;
@@ -92,7 +93,7 @@ final class RefusedCodeTest {
                 .withDialect(dialect);
         write(project, "", "");
         BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
-        MigrationRun.Result migration = MigrationRun.of(
+        MigrationResult migration = MigrationRun.of(
                 List.of(new BuildModule(config.build(), () -> new RuntimeLibraries(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
