@@ -56,6 +56,7 @@
                         <extraArtifact>dev.fencing:fencing-annotations:${project.version}:jar:sources</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-runtime-core:${project.version}:jar:sources</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-checker:${project.version}:jar:sources</extraArtifact>
+                        <extraArtifact>dev.fencing:fencing-engine:${project.version}:jar:sources</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:sources</extraArtifact>
                         <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:cli</extraArtifact>
                     </extraArtifacts>

@@ -48,9 +48,11 @@ assert entries(artifact('checker', '.jar')).every { !it.endsWith('.class') || it
 assert new XmlSlurper().parse(artifact('checker', '.pom')).dependencies.dependency
         .findAll { it.scope == 'compile' && it.optional != 'true' }*.artifactId*.text() == ['fencing-annotations']
 
-// Shading does not affect the plugin itself.
-assert entries(artifact('maven-plugin', '.jar')).every { !it.endsWith('.class') || it.startsWith('dev/fencing/') }
-assert artifact('maven-plugin', '.pom').text.contains('javaparser-core')
+// Shading does not affect the engine's own jar. The Maven plugin has only its goals, and brings the engine.
+assert entries(artifact('engine', '.jar')).every { !it.endsWith('.class') || it.startsWith('dev/fencing/') }
+assert artifact('engine', '.pom').text.contains('javaparser-core')
+assert entries(artifact('maven-plugin', '.jar')).every { !it.endsWith('.class') || it.startsWith('dev/fencing/maven/') }
+assert artifact('maven-plugin', '.pom').text.contains('fencing-engine')
 
 // Gradle finds its plugin through the marker, and gets no library on its class path.
 assert new File(repository, "dev/fencing/dev.fencing.gradle.plugin/$version/dev.fencing.gradle.plugin-${version}.pom")
@@ -62,8 +64,9 @@ assert entries(artifact('gradle-plugin', '.jar'))
 def documented = [
     'annotations': 'annotations/FencedTable',
     'runtime-core': 'runtime/FencingToken',
-    'checker': 'rule/Rule',
-    'maven-plugin': 'cli/Main',
+    'checker': 'finding/Rule',
+    'engine': 'cli/Main',
+    'maven-plugin': 'maven/CheckMojo',
 ]
 documented.each { name, type ->
     assert entries(artifact(name, '-sources.jar')).contains('dev/fencing/' + type + '.java')

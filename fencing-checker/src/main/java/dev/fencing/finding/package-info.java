@@ -1,4 +1,6 @@
-/** The rules, findings and fixes, as values. The sub-packages apply the rules to SQL, from {@code check.SqlRules}. */
+/**
+ * The rules, findings and fixes, as values.
+ */
 @NullMarked
 package dev.fencing.finding;
 

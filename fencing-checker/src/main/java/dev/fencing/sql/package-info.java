@@ -1,7 +1,7 @@
 /**
  * The values that the whole SQL engine shares: text with source positions, tokens and dialects.
  *
- * <p>Every function in this package and its sub-packages accepts any input and runs in linear time.
+ * <p>Every function in this package and under {@code syntax} accepts any input and runs in linear time.
  */
 @NullMarked
 package dev.fencing.sql;

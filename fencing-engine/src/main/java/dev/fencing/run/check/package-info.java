@@ -1,6 +1,5 @@
 /**
- * Runs a check from its configuration to its report, independently of any build tool. This package has the options and
- * the entry points, and each sub-package is a stage of a run. Internal API.
+ * Runs a check from its configuration to its report, independently of any build tool. This package has the entry points, and the sub-packages have the stages of a run.
  */
 @NullMarked
 package dev.fencing.run.check;

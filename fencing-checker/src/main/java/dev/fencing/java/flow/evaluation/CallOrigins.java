@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Follows the origin of epochs, and of the objects that carry them, through calls. The rest of the evaluation believes
- * a marked field, because {@code code.carriers} follows the foreign objects that it loses. This corrects its result
+ * a marked field, because {@code flow.carriers} follows the foreign objects that it loses. This corrects its result
  * where the origin is known.
  */
 final class CallOrigins {

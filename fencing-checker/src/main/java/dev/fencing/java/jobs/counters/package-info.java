@@ -1,4 +1,6 @@
-/** Finds the counters from which epochs come, and the tables that are written with those of several. */
+/**
+ * Finds the counters from which epochs come.
+ */
 @NullMarked
 package dev.fencing.java.jobs.counters;
 

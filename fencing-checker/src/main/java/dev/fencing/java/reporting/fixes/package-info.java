@@ -1,4 +1,6 @@
-/** The messages and fixes for jobs, paths and entities. */
+/**
+ * The messages and fixes for jobs, paths, entities and epochs.
+ */
 @NullMarked
 package dev.fencing.java.reporting.fixes;
 
