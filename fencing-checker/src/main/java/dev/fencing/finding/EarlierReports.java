@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a stored baseline may have recorded in the place of a finding. {@code java.reporting.earlier} finds these reports,
- * and {@code baseline.earlier} matches them with the entries. Nothing else depends on them.
+ * What a stored baseline may have recorded in the place of a finding. {@code java.reporting.earlier} finds these
+ * reports, and {@code baseline.earlier} matches them with the entries. Nothing else depends on them.
  */
 public sealed interface EarlierReports {
 

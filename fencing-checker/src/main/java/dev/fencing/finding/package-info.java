@@ -1,6 +1,4 @@
-/**
- * The rules, findings and fixes, as values.
- */
+/** The rules, findings and fixes, as values. */
 @NullMarked
 package dev.fencing.finding;
 

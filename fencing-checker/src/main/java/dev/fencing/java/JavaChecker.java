@@ -1,9 +1,5 @@
 package dev.fencing.java;
 
-import dev.fencing.java.reporting.fixes.ComparedEpochs;
-import dev.fencing.java.claims.OwnTransactions;
-import dev.fencing.java.claims.ClaimAnalysis;
-import dev.fencing.java.claims.ClaimTableChecks;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.FenceChoice;
@@ -23,6 +19,9 @@ import dev.fencing.java.checks.jobs.JobStartCheck;
 import dev.fencing.java.checks.paths.PathCheck;
 import dev.fencing.java.checks.paths.UnreadCodeCheck;
 import dev.fencing.java.claims.AssumptionCheck;
+import dev.fencing.java.claims.ClaimAnalysis;
+import dev.fencing.java.claims.ClaimTableChecks;
+import dev.fencing.java.claims.OwnTransactions;
 import dev.fencing.java.flow.models.orm.EntityQueries;
 import dev.fencing.java.flow.queries.DeclaredSql;
 import dev.fencing.java.jobs.counters.SharedCounters;
@@ -41,6 +40,7 @@ import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.ProgramIndex;
 import dev.fencing.java.reporting.file.MethodWrites;
 import dev.fencing.java.reporting.file.Suppressions;
+import dev.fencing.java.reporting.fixes.ComparedEpochs;
 import dev.fencing.java.reporting.fixes.EpochAdvice;
 import dev.fencing.java.reporting.fixes.FenceAdvice;
 import dev.fencing.java.reporting.fixes.LeaseNames;
@@ -125,21 +125,20 @@ public final class JavaChecker {
                 inputs.answering(),
                 protocols,
                 queries,
-                summaries, claims, demand,
+                summaries,
+                claims,
+                demand,
                 orm);
 
         this.declaredWrites = new UnevaluatedWrites(orm, inputs.statements(), mapperSql, queries);
         this.writes = new ProgramWrites(program, declaredWrites, inputs.named(), this::files);
-        OwnTransactions ownTransactions = new OwnTransactions(claims,
-                declarations,
-                writes::writesOf,
-                this::reachesWrite,
-                declaredWrites::compiledCandidates);
+        OwnTransactions ownTransactions = new OwnTransactions(
+                claims, declarations, writes::writesOf, this::reachesWrite, declaredWrites::compiledCandidates);
         UnexplainedCalls unexplained = new UnexplainedCalls(orm, mapperSql.keySet());
         boolean followsPaths =
                 orm.isNeeded() || module.files().stream().anyMatch(file -> SourceText.contains(file, "NonJobWriter"));
-        this.paths =
-                new Paths(orm, new OrmRules(orm), writes::writesOf, writes::writing, writes::allows, ownTransactions.proof());
+        this.paths = new Paths(
+                orm, new OrmRules(orm), writes::writesOf, writes::writing, writes::allows, ownTransactions.proof());
 
         MethodWrites methodWrites = new MethodWrites(declaredSql, summaries);
         LeaseNames.prepare(orm, paths, methodWrites, followsPaths);
@@ -147,9 +146,11 @@ public final class JavaChecker {
         UnreadCodeCheck unreadCode = new UnreadCodeCheck(orm.graph(), paths, demand);
         JobStartCheck jobStarts = new JobStartCheck(orm, paths, methodWrites, claims);
         ComparedEpochs epochs = new ComparedEpochs(declaredSql, declarations, summaries);
-        this.claimTables = new ClaimTableChecks(claims, orm, declarations, declaredSql, queries, summaries, protocols, epochs);
+        this.claimTables =
+                new ClaimTableChecks(claims, orm, declarations, declaredSql, queries, summaries, protocols, epochs);
         FileChecker fileChecker = new FileChecker(program, unexplained, claimTables);
-        this.crossFile = new CrossFileChecker(orm, paths, writes, pathCheck, unreadCode, jobStarts, claimTables, followsPaths);
+        this.crossFile =
+                new CrossFileChecker(orm, paths, writes, pathCheck, unreadCode, jobStarts, claimTables, followsPaths);
         this.files = new EvaluatedFiles(program, sql, fileChecker, crossFile::needsEveryFile);
         this.advice = new EpochAdvice(orm.graph(), declarations, epochs, claimTables.advice());
         this.details = new FindingDetails(program, files, pathCheck, jobStarts);
@@ -158,11 +159,7 @@ public final class JavaChecker {
 
     /** Creates the checker of the Maven plugin, which applies {@code @SuppressWarnings} itself. */
     static JavaChecker inProject(
-            JavaProgram sources,
-            Declarations declarations,
-            SqlRules checker,
-            ProjectInputs inputs,
-            LocalDate today) {
+            JavaProgram sources, Declarations declarations, SqlRules checker, ProjectInputs inputs, LocalDate today) {
         return new JavaChecker(sources, declarations, checker, inputs, today, true, true);
     }
 
@@ -203,7 +200,7 @@ public final class JavaChecker {
 
     /** Returns what a checker of one module must leave to the check of the whole build. */
     public PartialView partialView() {
-return new PartialView(program.declarations(), claimTables.outOfView());
+        return new PartialView(program.declarations(), claimTables.outOfView());
     }
 
     JobSurvey survey() {

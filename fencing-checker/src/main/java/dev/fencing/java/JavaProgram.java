@@ -30,8 +30,8 @@ public final class JavaProgram {
     }
 
     /** Creates a module without mapping files, which detects the dialect of each statement. */
-    public static JavaProgram of(List<SourceFile> files, ClasspathLookup outside) {
-        return of(files, outside, List.of(), SqlParser.detectingDialect(), ModuleGraph.ONE_MODULE);
+    public static JavaProgram of(List<SourceFile> files, ClasspathLookup classPath) {
+        return of(files, classPath, List.of(), SqlParser.detectingDialect(), ModuleGraph.ONE_MODULE);
     }
 
     /**
@@ -41,13 +41,13 @@ public final class JavaProgram {
      */
     public static JavaProgram of(
             List<SourceFile> files,
-            ClasspathLookup outside,
+            ClasspathLookup classPath,
             List<MappedClass> mapped,
             SqlParser sql,
             ModuleGraph modules) {
         return new JavaProgram(new ProgramIndex(
                 files,
-                outside,
+                classPath,
                 mapped,
                 sql,
                 modules,
@@ -60,7 +60,7 @@ public final class JavaProgram {
 
     /** Whether it has no class path, although it imports types that are neither its own, the JDK's nor modelled. */
     public boolean lacksClassPath() {
-        return !index.outside().exists(Names.OBJECT)
+        return !index.classPath().exists(Names.OBJECT)
                 && index.files().stream()
                         .flatMap(file -> file.imports().stream())
                         .map(SourceFile.Import::name)

@@ -1,15 +1,15 @@
 package dev.fencing.java;
 
-import dev.fencing.sql.tables.FencedTable;
-import dev.fencing.java.syntax.tree.SourceFile;
-import dev.fencing.java.claims.ClaimsOutOfView;
 import dev.fencing.finding.CallPaths;
+import dev.fencing.finding.FaultKind;
+import dev.fencing.finding.Finding;
+import dev.fencing.java.claims.ClaimsOutOfView;
+import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
 import java.util.List;
 import java.util.Optional;
-import dev.fencing.finding.Finding;
-import dev.fencing.java.program.resolve.Names;
-import dev.fencing.sql.tables.Declarations;
-import dev.fencing.finding.FaultKind;
 
 /**
  * Decides what javac leaves to the plugin in a build with several modules. That does not accept the code, because the

@@ -24,14 +24,14 @@ public final class ProjectChecker {
     private @Nullable JobSurvey survey;
 
     public ProjectChecker(
-            JavaProgram sources, Declarations declarations, SqlRules sql, ProjectInputs surroundings, LocalDate today) {
-        this.checker = JavaChecker.inProject(sources, declarations, sql, surroundings, today);
+            JavaProgram sources, Declarations declarations, SqlRules sql, ProjectInputs inputs, LocalDate today) {
+        this.checker = JavaChecker.inProject(sources, declarations, sql, inputs, today);
     }
 
     /** Sets up the analyses of a module, which a later checker with the same protocols takes over. */
     public static void followLocks(
-            JavaProgram sources, Declarations declarations, SqlRules sql, ProjectInputs surroundings, LocalDate today) {
-        JavaChecker.inProject(sources, declarations, sql, surroundings, today);
+            JavaProgram sources, Declarations declarations, SqlRules sql, ProjectInputs inputs, LocalDate today) {
+        JavaChecker.inProject(sources, declarations, sql, inputs, today);
     }
 
     /** Passes what is being done to {@code progress}, whenever that changes within the check of one file. */

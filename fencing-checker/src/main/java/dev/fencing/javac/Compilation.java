@@ -1,6 +1,5 @@
 package dev.fencing.javac;
 
-import dev.fencing.java.PartialView;
 import com.google.errorprone.ErrorProneFlags;
 import com.google.errorprone.VisitorState;
 import com.sun.source.tree.CompilationUnitTree;
@@ -29,6 +28,7 @@ import dev.fencing.finding.SetUpStep;
 import dev.fencing.finding.Severity;
 import dev.fencing.java.JavaChecker;
 import dev.fencing.java.JavaProgram;
+import dev.fencing.java.PartialView;
 import dev.fencing.java.claims.AssumptionTrial;
 import dev.fencing.java.claims.SkippedSources;
 import dev.fencing.java.flow.models.generated.GeneratedRepositories;
@@ -234,7 +234,7 @@ final class Compilation implements TaskListener {
         SearchPaths paths = new SearchPaths(context.get(JavaFileManager.class));
         IndexedDependencies dependencies = IndexedDependencies.read(paths.dependencies());
         RetainedClasses retained = new RetainedClasses(context, sorted);
-        ClasspathLookup outside = new ClassPath(
+        ClasspathLookup classPath = new ClassPath(
                 JavacElements.instance(context),
                 Optional.<ModuleElement>ofNullable(Modules.instance(context).getDefaultModule())
                         .filter(ModuleElement::isUnnamed),
@@ -246,20 +246,20 @@ final class Compilation implements TaskListener {
                 paths::classFile,
                 paths::classesBelow);
         CompilerSettings settings = CompilerSettings.read(paths);
-        Naming naming = CompilerNaming.of(outside, settings);
+        Naming naming = CompilerNaming.of(classPath, settings);
         List<SourceFile> withEnums =
                 Stream.concat(sorted.stream(), retained.enums().stream()).toList();
         ErrorProneFlags flags = state.errorProneOptions().getFlags();
         SqlParser parser = CompilerOptions.sqlParser(flags, paths.dependencies())
                 .orElseGet(() -> new SqlParser(unknownDialect::read));
-        JavaProgram module = JavaProgram.of(withEnums, outside, List.of(), parser, ModuleGraph.ONE_MODULE);
+        JavaProgram module = JavaProgram.of(withEnums, classPath, List.of(), parser, ModuleGraph.ONE_MODULE);
         ProgramIndex program = module.index();
         MappedTables.configure(program, naming.prefixes(), table -> false);
         if (settings.disablesOpenInView()) {
             module.disableOpenInView(file -> true);
         }
         Declarations own = TableDeclarations.in(program)
-                .and(retained.declarations(outside))
+                .and(retained.declarations(classPath))
                 .and(CompilerOptions.declared(flags));
         Declarations all = naming.apply(dependencies.tables().and(own), List.of());
         unknownDialect.declare(all, Entities.of(program));
@@ -296,7 +296,7 @@ final class Compilation implements TaskListener {
         Optional<String> primary = others.isEmpty() ? settings.primaryPool() : Optional.empty();
         primary.ifPresent(name -> module.configureDynamicPools(List.of(name)));
         hasUnreadPools =
-                primary.isEmpty() && outside.exists(DataSources.DYNAMIC_ANNOTATION) && settings.mayHaveDynamicPools();
+                primary.isEmpty() && classPath.exists(DataSources.DYNAMIC_ANNOTATION) && settings.mayHaveDynamicPools();
         if (retained.hasSkippedSources()) {
             skipped = Optional.of(made.partialView().claims().skipping(retained));
         }

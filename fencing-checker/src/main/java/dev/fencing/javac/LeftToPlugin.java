@@ -1,10 +1,10 @@
 package dev.fencing.javac;
 
-import dev.fencing.java.PartialView;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Rule;
 import dev.fencing.finding.WriteSite;
+import dev.fencing.java.PartialView;
 import dev.fencing.java.claims.SkippedSources;
 import dev.fencing.java.syntax.tree.SourceFile;
 import dev.fencing.java.syntax.tree.Span;
@@ -35,7 +35,8 @@ final class LeftToPlugin {
         result.sites().stream()
                 .filter(site -> site.cover() == WriteSite.Cover.UNCALLED)
                 .forEach(site -> left.add(site.start()));
-        others.claims().unseenWrites(file)
+        others.claims()
+                .unseenWrites(file)
                 .filter(call -> result.findings().stream()
                         .noneMatch(each -> call.contains(new Span(each.start(), each.start()))))
                 .forEach(call -> left.add(call.start()));

@@ -72,13 +72,13 @@ final class RetainedClasses implements SkippedSources.Classes {
     }
 
     /** The tables that their annotations declare, and those of their superclasses. */
-    Declarations declarations(ClasspathLookup outside) {
+    Declarations declarations(ClasspathLookup classPath) {
         List<SourceFile> signatures = matching(file -> file.usesAnnotation("FencedTable")
                         || file.usesAnnotation("ClaimTable")
                         || file.usesAnnotation("Entity"))
                 .flatMap(file -> signature(file).stream())
                 .toList();
-        return TableDeclarations.in(JavaProgram.of(signatures, outside).index());
+        return TableDeclarations.in(JavaProgram.of(signatures, classPath).index());
     }
 
     List<String> entities() {

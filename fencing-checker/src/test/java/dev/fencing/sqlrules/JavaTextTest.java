@@ -29,9 +29,10 @@ final class JavaTextTest {
 
     @Test
     void everyWriteOutsideAFencedWriteMethodIsReported() {
-        assertThat(postgresql.java(outside(), FENCED)).containsExactly("1 UnfencedWrite inventory");
-        assertThat(postgresql.java(outside(), "UPDATE product SET title = ?")).isEmpty();
-        assertThat(postgresql.java(outside(), "SELECT quantity FROM inventory")).isEmpty();
+        assertThat(postgresql.java(classPath(), FENCED)).containsExactly("1 UnfencedWrite inventory");
+        assertThat(postgresql.java(classPath(), "UPDATE product SET title = ?")).isEmpty();
+        assertThat(postgresql.java(classPath(), "SELECT quantity FROM inventory"))
+                .isEmpty();
     }
 
     @Test
@@ -106,8 +107,8 @@ final class JavaTextTest {
 
     @Test
     void sqlWithAnUnknownVerbIsUnverifiable() {
-        assertThat(postgresql.java(outside(), "§")).containsExactly("1 UnverifiableSql");
-        assertThat(postgresql.java(outside(), "SELECT § FROM product")).isEmpty();
+        assertThat(postgresql.java(classPath(), "§")).containsExactly("1 UnverifiableSql");
+        assertThat(postgresql.java(classPath(), "SELECT § FROM product")).isEmpty();
     }
 
     @Test
@@ -118,7 +119,7 @@ final class JavaTextTest {
 
     @Test
     void mapperStatementIsCheckedWithItsMethodIfAvailable() {
-        assertThat(postgresql.mapper(Optional.of(outside()), FENCED)).containsExactly("1 UnfencedWrite inventory");
+        assertThat(postgresql.mapper(Optional.of(classPath()), FENCED)).containsExactly("1 UnfencedWrite inventory");
         assertThat(postgresql.mapper(Optional.empty(), FENCED)).isEmpty();
         assertThat(postgresql.mapper(Optional.empty(), "INSERT INTO inventory (sku) VALUES (#{sku})"))
                 .containsExactly("1 EpochNotAdvanced inventory");
@@ -127,7 +128,7 @@ final class JavaTextTest {
                 .isEmpty();
     }
 
-    private static JavaPlace outside() {
+    private static JavaPlace classPath() {
         return place(new Permission.None(), Bindings.unknown());
     }
 

@@ -3,6 +3,7 @@ package dev.fencing.cli;
 import dev.fencing.baseline.BaselineFile;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
+import dev.fencing.run.config.BuildModule;
 import dev.fencing.run.config.CheckConfig;
 import dev.fencing.run.config.ConfigurationException;
 import dev.fencing.run.config.ExternalDeclarations;
@@ -11,10 +12,9 @@ import dev.fencing.run.config.FrontEnd;
 import dev.fencing.run.config.InputPaths;
 import dev.fencing.run.config.ModuleConfig;
 import dev.fencing.run.config.ModuleConfig.Role;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.run.config.UsualPlaces;
 import dev.fencing.run.config.UsualPlaces.ModuleFolder;
-import dev.fencing.run.guards.BuildModule;
-import dev.fencing.run.guards.RuntimeLibraries;
 import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -176,15 +176,15 @@ final class GradleBuild {
     }
 
     /** The driver is often in a project that uses the one with the migrations, or in none that is related to it. */
-    private RuntimeLibraries dependencies(String name) {
-        RuntimeLibraries related = dependencies(projects.stream()
+    private ModuleLibraries dependencies(String name) {
+        ModuleLibraries related = dependencies(projects.stream()
                 .filter(each -> each.name().equals(name) || each.used().contains(name))
                 .toList());
         return related.hasDriver() ? related : dependencies(projects);
     }
 
-    private static RuntimeLibraries dependencies(List<GradleProject> some) {
-        return RuntimeLibraries.ofJars(flat(some, GradleProject::libraries), flat(some, GradleProject::testLibraries));
+    private static ModuleLibraries dependencies(List<GradleProject> some) {
+        return ModuleLibraries.ofJars(flat(some, GradleProject::libraries), flat(some, GradleProject::testLibraries));
     }
 
     private String group(GradleProject project) {

@@ -1,8 +1,8 @@
 package dev.fencing.cli;
 
+import dev.fencing.run.config.BuildModule;
 import dev.fencing.run.config.CheckConfig;
-import dev.fencing.run.guards.BuildModule;
-import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.run.migration.MigrationOptions;
 import dev.fencing.run.migration.MigrationRun;
 import java.time.LocalDateTime;
@@ -60,7 +60,7 @@ final class MigrationCommand extends Subcommand {
         MigrationOptions options =
                 MigrationOptions.of(guardMode, guardTables, existingTables).removing(removeGuards, List.of());
         CheckConfig config = input.withUsualResources(folder()).config(folder());
-        RuntimeLibraries dependencies = RuntimeLibraries.ofJars(
+        ModuleLibraries dependencies = ModuleLibraries.ofJars(
                 input.libraries(folder()), InputOptions.entries(folder(), "--test-class-path", testClassPath));
         MigrationRun.of(
                         List.of(new BuildModule(config, () -> dependencies)),

@@ -25,8 +25,8 @@ import org.apache.maven.project.MavenProject;
 /**
  * Checks the whole build when the first module asks, and gives each module its part of the result when its turn comes.
  * A module therefore fails for its own findings before it is installed, and no verdict waits for a last module that may
- * never be built. The modules that will not ask are judged too, and a {@code Selection} hands their findings over. Only
- * Kotlin code, which must be compiled first, {@linkplain WaitingChecks delays} a module's verdict.
+ * never be built. The modules that will not ask are judged too, and a {@code ModuleSelection} hands their findings
+ * over. Only Kotlin code, which must be compiled first, {@linkplain WaitingChecks delays} a module's verdict.
  */
 abstract class AbstractCheckMojo extends AbstractAnalysisMojo {
 

@@ -4,6 +4,7 @@ import dev.fencing.input.file.Project;
 import dev.fencing.process.ModuleVerdict;
 import dev.fencing.process.RequestRunner;
 import dev.fencing.report.ConsoleReport;
+import dev.fencing.run.config.BuildModule;
 import dev.fencing.run.config.CheckConfig;
 import dev.fencing.run.config.ConfigurationException;
 import dev.fencing.run.config.ExternalDeclarations;
@@ -12,9 +13,8 @@ import dev.fencing.run.config.FrontEnd;
 import dev.fencing.run.config.InputPaths;
 import dev.fencing.run.config.ModuleConfig;
 import dev.fencing.run.config.ModuleConfig.Role;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.run.config.ReportFiles;
-import dev.fencing.run.guards.BuildModule;
-import dev.fencing.run.guards.RuntimeLibraries;
 import dev.fencing.sql.tables.DeclarationException;
 import java.nio.file.Path;
 import java.util.List;
@@ -367,11 +367,11 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         return IntStream.range(0, modules.size())
                 .mapToObj(i -> new BuildModule(
                         modules.get(i),
-                        () -> i < checked.size() ? checked.get(i).dependencies() : RuntimeLibraries.NONE))
+                        () -> i < checked.size() ? checked.get(i).dependencies() : ModuleLibraries.NONE))
                 .toList();
     }
 
-    private RuntimeLibraries dependencies() {
+    private ModuleLibraries dependencies() {
         return ModuleDependencies.of(project, reactor().modules(), places(project)::libraries);
     }
 

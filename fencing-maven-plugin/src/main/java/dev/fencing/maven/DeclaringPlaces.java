@@ -2,7 +2,7 @@ package dev.fencing.maven;
 
 import dev.fencing.run.config.ConfigurationException;
 import dev.fencing.run.config.ExternalDeclarations;
-import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.sql.syntax.dialect.Drivers;
 import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Path;
@@ -92,17 +92,17 @@ record DeclaringPlaces(
         }
         DependencyResolutionResult result = resolve(project);
         return result.getCollectionErrors().isEmpty()
-                && !new RuntimeLibraries(List.of(), libraries(result.getDependencies())).hasRuntime();
+                && !new ModuleLibraries(List.of(), libraries(result.getDependencies())).hasRuntime();
     }
 
     /** Returns the libraries on a module's class path. */
-    List<RuntimeLibraries.Library> libraries(MavenProject module) {
+    List<ModuleLibraries.Library> libraries(MavenProject module) {
         return libraries(dependencies(module).getResolvedDependencies());
     }
 
-    private static List<RuntimeLibraries.Library> libraries(List<Dependency> dependencies) {
+    private static List<ModuleLibraries.Library> libraries(List<Dependency> dependencies) {
         return dependencies.stream()
-                .map(each -> new RuntimeLibraries.Library(
+                .map(each -> new ModuleLibraries.Library(
                         each.getArtifact().getGroupId(),
                         each.getArtifact().getArtifactId(),
                         each.getScope().equals("test")))

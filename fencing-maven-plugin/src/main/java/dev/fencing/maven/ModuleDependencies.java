@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
-import dev.fencing.run.guards.RuntimeLibraries;
-import dev.fencing.run.guards.RuntimeLibraries.Library;
+import dev.fencing.run.config.ModuleLibraries;
+import dev.fencing.run.config.ModuleLibraries.Library;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class ModuleDependencies {
     private ModuleDependencies() {}
 
     /** @param resolver returns the resolved dependencies of a module */
-    static RuntimeLibraries of(
+    static ModuleLibraries of(
             MavenProject project, List<MavenProject> all, Function<MavenProject, List<Library>> resolver) {
         Set<MavenProject> related = new LinkedHashSet<>(List.of(project));
         for (MavenProject module : all) {
@@ -29,14 +29,14 @@ public final class ModuleDependencies {
                 related.addAll(used);
             }
         }
-        RuntimeLibraries own = collect(related, resolver);
+        ModuleLibraries own = collect(related, resolver);
         // An aggregator, or a module with nothing but migrations, has no driver of its own.
         return own.hasDriver() ? own : collect(all, resolver);
     }
 
-    private static RuntimeLibraries collect(
+    private static ModuleLibraries collect(
             Collection<MavenProject> modules, Function<MavenProject, List<Library>> resolver) {
-        return new RuntimeLibraries(
+        return new ModuleLibraries(
                 modules.stream()
                         // The effective POM does not inherit the inactive profiles of its parents.
                         .flatMap(module -> Stream.iterate(module, Objects::nonNull, MavenProject::getParent))

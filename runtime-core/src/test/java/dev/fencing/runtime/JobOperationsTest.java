@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.runtime.internal.operations.JobOperations;
 import dev.fencing.runtime.internal.operations.JobStatus;
 import dev.fencing.runtime.internal.operations.JobStatus.State;
-import dev.fencing.runtime.internal.operations.JobOperations;
 import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.takeover.Sessions;
 import java.sql.Connection;

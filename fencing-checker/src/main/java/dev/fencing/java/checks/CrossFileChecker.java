@@ -1,6 +1,5 @@
 package dev.fencing.java.checks;
 
-import dev.fencing.java.claims.ClaimTableChecks;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.ReportedEntryPoint;
 import dev.fencing.finding.Rule;
@@ -10,6 +9,7 @@ import dev.fencing.java.checks.paths.PathCheck;
 import dev.fencing.java.checks.paths.ThreadAdviceCheck;
 import dev.fencing.java.checks.paths.TriggeredWriterCheck;
 import dev.fencing.java.checks.paths.UnreadCodeCheck;
+import dev.fencing.java.claims.ClaimTableChecks;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
 import dev.fencing.java.jobs.paths.Paths;
 import dev.fencing.java.jobs.paths.StoredStatements;

@@ -157,8 +157,7 @@ public final class EvaluatedFiles {
     private Optional<Predicate<Span>> selected(SourceFile file) {
         // No SQL shows that these methods present an epoch.
         if (!program.declarations().claims().isEmpty()
-                && program.orm().graph().members(file).stream()
-                        .anyMatch(program.claims()::reachesCheckInJava)) {
+                && program.orm().graph().members(file).stream().anyMatch(program.claims()::reachesCheckInJava)) {
             return Optional.of(member -> true);
         }
         boolean isNeeded = needsEveryFile.getAsBoolean() || fileChecker.isNeeded(file);

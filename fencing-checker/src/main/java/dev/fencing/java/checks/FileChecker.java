@@ -1,11 +1,11 @@
 package dev.fencing.java.checks;
 
-import dev.fencing.java.claims.ClaimTableChecks;
 import dev.fencing.java.budget.DiagnosticProperties;
 import dev.fencing.java.checks.entities.ChangeCheck;
 import dev.fencing.java.checks.entities.LostEditCheck;
 import dev.fencing.java.checks.entities.OrmWrites;
 import dev.fencing.java.checks.sql.ExecutedMessages;
+import dev.fencing.java.claims.ClaimTableChecks;
 import dev.fencing.java.flow.queries.DeclaredSql;
 import dev.fencing.java.flow.state.AllowanceAnnotation;
 import dev.fencing.java.flow.state.MethodState;
@@ -35,10 +35,7 @@ import java.util.stream.Collectors;
  * Evaluates the members of a file, and runs the checks that need no other file's writes. {@link CrossFileChecker} runs
  * the others.
  */
-public record FileChecker(
-        ProgramContext program,
-        UnexplainedCalls unexplained,
-        ClaimTableChecks claimTables) {
+public record FileChecker(ProgramContext program, UnexplainedCalls unexplained, ClaimTableChecks claimTables) {
 
     /** The results for a file, to which {@link CrossFileChecker} adds its findings. */
     public record LocalResult(

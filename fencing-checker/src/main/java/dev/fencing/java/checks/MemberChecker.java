@@ -1,7 +1,5 @@
 package dev.fencing.java.checks;
 
-import dev.fencing.java.claims.ClaimTableChecks;
-import dev.fencing.java.claims.ClaimMemberChecks;
 import dev.fencing.finding.Provenance;
 import dev.fencing.finding.Rule;
 import dev.fencing.java.checks.entities.EntityCheck;
@@ -11,11 +9,13 @@ import dev.fencing.java.checks.epochs.FetchedClaimCheck;
 import dev.fencing.java.checks.epochs.PresentedEpochs;
 import dev.fencing.java.checks.epochs.RequiredEpochCheck;
 import dev.fencing.java.checks.epochs.SharedClaimCheck;
-import dev.fencing.java.checks.results.ResultCheck;
+import dev.fencing.java.checks.results.IgnoredResultCheck;
 import dev.fencing.java.checks.results.StaleInputCheck;
 import dev.fencing.java.checks.results.TestedWriteCheck;
 import dev.fencing.java.checks.results.UnlockedReadCheck;
 import dev.fencing.java.checks.sql.ComputedNames;
+import dev.fencing.java.claims.ClaimMemberChecks;
+import dev.fencing.java.claims.ClaimTableChecks;
 import dev.fencing.java.flow.queries.DeclaredSql;
 import dev.fencing.java.flow.state.CallSite;
 import dev.fencing.java.flow.state.MethodState;
@@ -69,7 +69,11 @@ final class MemberChecker {
         this.claims = claimTables.forMembers(declared);
         PresentedEpochs presented = PresentedEpochs.of(declared, summaries.sql());
         this.epochs = CarriedEpochs.of(module, presented);
-        this.requiredEpochs = new RequiredEpochCheck(program.orm().graph(), program.claims(), presented, program.orm().scopes());
+        this.requiredEpochs = new RequiredEpochCheck(
+                program.orm().graph(),
+                program.claims(),
+                presented,
+                program.orm().scopes());
         this.fetchedClaims = FetchedClaimCheck.of(declared, summaries, epochs);
         this.unlockedReads = new UnlockedReadCheck(program.orm(), program.queries(), summaries);
         this.testedWrites =
@@ -103,7 +107,7 @@ final class MemberChecker {
             fetchedClaims.check(member, body);
         }
         body.problems()
-                .addAll(ResultCheck.check(
+                .addAll(IgnoredResultCheck.check(
                         body,
                         new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction),
                         testedWrites,

@@ -1,8 +1,8 @@
 package dev.fencing.java.checks;
 
 import dev.fencing.java.claims.ClaimAnalysis;
-import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.jobs.execution.Links;
+import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.syntax.tree.SourceFile;
 import java.util.HashSet;
@@ -25,7 +25,9 @@ public record RecheckScope(List<Member> members, Set<String> selfContained, Set<
     /** Skips no file. */
     public static final RecheckScope NONE = new RecheckScope(List.of(), Set.of(), Set.of());
 
-    /** Returns the paths of the files that need not be evaluated, and tells the proofs that they name no claim table. */
+    /**
+     * Returns the paths of the files that need not be evaluated, and tells the proofs that they name no claim table.
+     */
     Set<String> skippedFiles(CallGraph graph, ClaimAnalysis claims) {
         if (selfContained.isEmpty()) {
             return Set.of();

@@ -5,7 +5,7 @@ import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.WriteContext;
 import dev.fencing.finding.WriteSite;
 import dev.fencing.java.checks.entities.SaveCheck;
-import dev.fencing.java.checks.results.ResultCheck;
+import dev.fencing.java.checks.results.IgnoredResultCheck;
 import dev.fencing.java.checks.sql.BoundStatementCheck;
 import dev.fencing.java.checks.sql.ComputedNames;
 import dev.fencing.java.checks.sql.JobSqlCheck;
@@ -199,7 +199,7 @@ final class SqlUseSelector {
                     Expansion.of(TextExpression.hole(use.at().start())).get(0));
         }
         if (accepted && counts) {
-            use.discardedCounts().forEach(at -> body.problems().add(ResultCheck.discarded(at, body)));
+            use.discardedCounts().forEach(at -> body.problems().add(IgnoredResultCheck.discarded(at, body)));
         }
         return accepted && counts;
     }

@@ -1,23 +1,23 @@
 package dev.fencing.java.claims;
 
-import dev.fencing.java.claims.methods.TicketFinders;
-import dev.fencing.java.flow.queries.DeclaredSql;
-import dev.fencing.java.program.resolve.Member;
-import dev.fencing.java.claims.transactions.model.TransactionModel;
 import dev.fencing.finding.Provenance;
-import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.finding.Rule;
-import dev.fencing.java.claims.transactions.goals.TransactionProofs;
-import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.claims.methods.TicketFinders;
 import dev.fencing.java.claims.transactions.model.AssumedCopies;
-import java.util.List;
-import dev.fencing.java.jobs.spring.SpringModel;
-import dev.fencing.java.flow.state.MethodState;
-import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.claims.transactions.model.TransactionModel;
 import dev.fencing.java.claims.transactions.model.UntracedEpoch;
-import dev.fencing.sql.tables.Declarations;
-import java.util.Optional;
+import dev.fencing.java.claims.transactions.proofs.TransactionProofs;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.spring.SpringModel;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.NameIndex.Mention;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.Declarations;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The questions that the other checks may ask the proofs about claim tables. It does not depend on the protocols, so a

@@ -1,13 +1,13 @@
 package dev.fencing.java.claims;
 
-import dev.fencing.java.syntax.tree.SourceFile;
-import dev.fencing.java.flow.state.MethodState;
-import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.finding.Rule;
 import dev.fencing.java.claims.methods.ClaimMethodCheck;
-import dev.fencing.java.reporting.file.FileFindings;
-import dev.fencing.java.claims.results.LastAcknowledgements;
 import dev.fencing.java.claims.results.KnownWork;
+import dev.fencing.java.claims.results.LastAcknowledgements;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.syntax.tree.SourceFile;
+import dev.fencing.java.syntax.tree.Span;
 
 /** Checks the claim methods of one file, and tells the other checks which of their findings a claim makes needless. */
 public final class ClaimMemberChecks {

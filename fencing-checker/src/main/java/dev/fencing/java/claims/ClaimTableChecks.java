@@ -1,31 +1,31 @@
 package dev.fencing.java.claims;
 
-import dev.fencing.java.program.resolve.Member;
-import dev.fencing.java.flow.queries.DeclaredSql;
-import dev.fencing.java.flow.models.orm.EntityQueries;
-import dev.fencing.java.claims.jobrows.ClaimEntityCheck;
-import dev.fencing.sqlrules.check.SqlRules;
-import dev.fencing.java.claims.jobrows.WorkerCallCheck;
-import dev.fencing.java.reporting.file.FileFindings;
-import dev.fencing.java.claims.results.KnownWork;
-import dev.fencing.java.claims.jobrows.LockedQueryCheck;
-import dev.fencing.java.claims.transactions.goals.TransactionProofs;
-import dev.fencing.java.reporting.fixes.ComparedEpochs;
-import dev.fencing.java.syntax.tree.SourceFile;
-import dev.fencing.java.jobs.entities.OrmAnalysis;
-import java.util.List;
 import dev.fencing.java.claims.fixes.ClaimAdvice;
-import dev.fencing.java.claims.jobrows.RepeatedKeyCheck;
-import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.claims.fixes.WorkerFacts;
-import dev.fencing.java.jobs.paths.UnexplainedCalls;
-import dev.fencing.java.claims.methods.ClaimMethodCheck;
-import dev.fencing.java.reporting.fixes.EpochAdvice;
+import dev.fencing.java.claims.jobrows.ClaimEntityCheck;
+import dev.fencing.java.claims.jobrows.LockedQueryCheck;
+import dev.fencing.java.claims.jobrows.RepeatedKeyCheck;
 import dev.fencing.java.claims.jobrows.RowStatementCheck;
+import dev.fencing.java.claims.jobrows.WorkerCallCheck;
+import dev.fencing.java.claims.methods.ClaimMethodCheck;
+import dev.fencing.java.claims.results.KnownWork;
+import dev.fencing.java.claims.transactions.proofs.TransactionProofs;
+import dev.fencing.java.flow.models.orm.EntityQueries;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.flow.state.MethodState;
+import dev.fencing.java.jobs.entities.OrmAnalysis;
+import dev.fencing.java.jobs.paths.UnexplainedCalls;
 import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.java.reporting.fixes.ComparedEpochs;
+import dev.fencing.java.reporting.fixes.EpochAdvice;
+import dev.fencing.java.syntax.tree.SourceFile;
 import dev.fencing.sql.tables.Declarations;
-import java.util.function.Supplier;
+import dev.fencing.sqlrules.check.SqlRules;
 import dev.fencing.sqlrules.context.ProtocolCollector;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** Runs the checks of claim tables in one pass over a program. Each method belongs to one step of that pass. */
 public final class ClaimTableChecks {

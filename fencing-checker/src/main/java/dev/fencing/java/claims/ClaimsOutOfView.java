@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides, for all rules of claim tables, what javac leaves to the plugin in a build with several
- * modules. A finding stands if it needs no other code, or if one way to it is wholly in view.
+ * Decides, for all rules of claim tables, what javac leaves to the plugin in a build with several modules. A finding
+ * stands if it needs no other code, or if one way to it is wholly in view.
  *
  * <pre>{@code
  * store.complete(job);   // compiled in another module, and may be the claim check
@@ -116,7 +116,7 @@ public final class ClaimsOutOfView {
     private boolean usesOwnClaims() {
         return !tables.claims().isEmpty()
                 || (tables.fenced().stream().anyMatch(table -> !table.hasEpochColumn())
-                        && !model.module().outside().exists(FencingRuntime.TRANSACTION));
+                        && !model.module().classPath().exists(FencingRuntime.TRANSACTION));
     }
 
     private boolean mayRefute(Finding finding, Member member) {

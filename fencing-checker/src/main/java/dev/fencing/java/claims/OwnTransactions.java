@@ -1,8 +1,5 @@
 package dev.fencing.java.claims;
 
-import java.util.function.Function;
-import java.util.function.Supplier;
-import dev.fencing.sql.tables.Declarations;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.Causality;
 import dev.fencing.finding.Finding;
@@ -11,27 +8,30 @@ import dev.fencing.finding.Rule;
 import dev.fencing.java.claims.fixes.CausalLinks;
 import dev.fencing.java.claims.transactions.Gap;
 import dev.fencing.java.claims.transactions.GapKind;
-import dev.fencing.java.claims.transactions.goals.CheckedWrites;
+import dev.fencing.java.claims.transactions.proofs.CheckedCommitProof;
 import dev.fencing.java.jobs.execution.Start;
 import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathVerdict;
 import dev.fencing.java.jobs.paths.PathWrite;
 import dev.fencing.java.jobs.paths.Paths;
 import dev.fencing.java.jobs.paths.Reach;
-import dev.fencing.java.jobs.paths.Reach.Verdict;
 import dev.fencing.java.jobs.paths.ReportedPath;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.reporting.file.FileFindings;
+import dev.fencing.sql.tables.Declarations;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Proves the writes that the application's own transactions fence by a claim check, and says why a proof fails. */
 public final class OwnTransactions {
 
     private final CallGraph graph;
-    private final CheckedWrites checked;
+    private final CheckedCommitProof checked;
 
     /**
      * {@code writes} gives the writes of each member itself, and {@code compiled} the methods without source that may
@@ -44,7 +44,7 @@ public final class OwnTransactions {
             Predicate<Member> reachesWrite,
             Supplier<Stream<Member>> compiled) {
         this.graph = analysis.proofs().model().graph();
-        this.checked = new CheckedWrites(analysis.proofs().prover(), declarations, writes, reachesWrite, compiled);
+        this.checked = new CheckedCommitProof(analysis.proofs().prover(), declarations, writes, reachesWrite, compiled);
     }
 
     /** Returns the proof that the search for paths tries on its way up. */
@@ -62,13 +62,13 @@ public final class OwnTransactions {
         PathStep step = route.step();
         boolean mayBeWorker = route.start().isBackground()
                 || (route.start() == Start.UNKNOWN
-                        && route.verdict() == Verdict.REJECTED
+                        && route.verdict() == PathVerdict.REJECTED
                         && !step.reach().isCovered());
         return !step.reach().table().hasEpochColumn()
                 && !(step.next() instanceof PathStep.Refused)
                 && (step.reach().check() == Reach.Check.UNSEEN
                         || (route.start() != Start.JOB
-                                && route.verdict() == Verdict.REJECTED
+                                && route.verdict() == PathVerdict.REJECTED
                                 && checked.mayCheck(step.member())
                                 && !step.reach().isCovered())
                         || (mayBeWorker && checked.isOnlyFence()));
@@ -84,7 +84,7 @@ public final class OwnTransactions {
         PathStep step = route.step();
         String subject =
                 step.own().map(PathWrite::subject).orElse("This call writes") + " the fenced table " + step.table();
-        if (route.verdict() == Verdict.UNKNOWN) {
+        if (route.verdict() == PathVerdict.UNKNOWN) {
             return at.as(Rule.UnknownEntryPoint)
                     .saying(
                             subject + ", and its claim check may be in another module or a mapper file" + calls + ".",
@@ -109,7 +109,10 @@ public final class OwnTransactions {
         return isForAll ? finding : finding.along(evidence.get());
     }
 
-    /** Returns the fix for the worker of a claim table, which needs a claim check and no lease, even if other jobs use the runtime. */
+    /**
+     * Returns the fix for the worker of a claim table, which needs a claim check and no lease, even if other jobs use
+     * the runtime.
+     */
     public Optional<String> fixOfWorker(ReportedPath route) {
         Reach reach = route.step().reach();
         if (reach.table().hasEpochColumn()
@@ -127,21 +130,21 @@ public final class OwnTransactions {
 
     /** Reports the writes that take their values from another claim than the one that they check. */
     public void checkMismatches(Member member, FileFindings findings) {
-            checked.mismatches(member)
-                    .forEach(each -> findings.add(
-                            member,
-                            Rule.UnfencedWrite,
-                            each.root(),
-                            each.table(),
-                            "The write of " + each.table() + " in " + each.member().sourceName()
-                                    + each.limit()
-                                            .map(limit -> " must take its values from the claim that it checks, but "
-                                                    + limit.problem() + ".")
-                                            .orElse(
-                                                    " takes values from more than one claim, and its claim check covers only one of them."),
-                            each.limit()
-                                    .map(Gap::fix)
-                                    .orElse("Take the key, the epoch and the written values from the same job.")));
+        checked.mismatches(member)
+                .forEach(each -> findings.add(
+                        member,
+                        Rule.UnfencedWrite,
+                        each.root(),
+                        each.table(),
+                        "The write of " + each.table() + " in " + each.member().sourceName()
+                                + each.limit()
+                                        .map(limit -> " must take its values from the claim that it checks, but "
+                                                + limit.problem() + ".")
+                                        .orElse(
+                                                " takes values from more than one claim, and its claim check covers only one of them."),
+                        each.limit()
+                                .map(Gap::fix)
+                                .orElse("Take the key, the epoch and the written values from the same job.")));
     }
 
     private Gap gapOf(ReportedPath route) {

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides what javac leaves to the plugin when it compiles only some files of a module, as in an IDE. The other files
- * are then out of view, like {@link ClaimsOutOfView}. But their class files show what they use, so a method that nothing
- * calls keeps its errors. So does a statement that is wrong whoever runs it.
+ * are then out of view, like {@link ClaimsOutOfView}. But their class files show what they use, so a method that
+ * nothing calls keeps its errors. So does a statement that is wrong whoever runs it.
  */
 public final class SkippedSources {
 

@@ -88,10 +88,7 @@ final class EntityStatements {
                         new SurveyedStatement(
                                 run.kind(),
                                 new SurveyedStatement.Source(
-                                        file.path(),
-                                        run.span().start(),
-                                        member.sourceName(),
-                                        file.written(run.span())),
+                                        file.path(), run.span().start(), member.sourceName(), file.written(run.span())),
                                 run.stores(),
                                 run.kind() == SurveyedStatement.Kind.INSERT
                                         ? List.of()

@@ -1,6 +1,4 @@
-/**
- * Splits and parses SQL. This package itself only hashes the tokens of a statement.
- */
+/** Splits and parses SQL. This package itself only hashes the tokens of a statement. */
 @NullMarked
 package dev.fencing.sql.syntax;
 

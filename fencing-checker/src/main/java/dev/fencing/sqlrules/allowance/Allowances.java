@@ -8,7 +8,7 @@ import dev.fencing.sqlrules.message.AllowanceSyntax;
 import dev.fencing.sqlrules.message.Diagnostic;
 import dev.fencing.sqlrules.parse.ParsedScript;
 import dev.fencing.sqlrules.parse.SortedLists;
-import dev.fencing.sqlrules.result.Exemptions;
+import dev.fencing.sqlrules.result.AllowanceEffects;
 import dev.fencing.sqlrules.result.PendingResult;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class Allowances {
     }
 
     /** Applies the comments of a script to its results, which must be in source order. */
-    public static Exemptions apply(
+    public static AllowanceEffects apply(
             ParsedScript script,
             List<PendingResult> results,
             Declarations declarations,
@@ -54,11 +54,11 @@ public final class Allowances {
             SqlOrigin origin) {
         List<AllowanceComment> comments = AllowanceComment.in(script.text());
         return comments.isEmpty()
-                ? Exemptions.NONE
+                ? AllowanceEffects.NONE
                 : new Allowances(script, declarations, today, origin).applyAll(comments, results);
     }
 
-    private Exemptions applyAll(List<AllowanceComment> comments, List<PendingResult> results) {
+    private AllowanceEffects applyAll(List<AllowanceComment> comments, List<PendingResult> results) {
         AllowanceScopes scopes = new AllowanceScopes(script);
         List<PendingResult> byStatement = results.stream()
                 .sorted(Comparator.comparingInt(PendingResult::statement))
@@ -78,7 +78,7 @@ public final class Allowances {
                 applyOne(comment, scope, List.copyOf(inScope));
             });
         }
-        return new Exemptions(allowed, replaced, findings);
+        return new AllowanceEffects(allowed, replaced, findings);
     }
 
     /** The write in {@code SET @step = 'UPDATE …'} is reported there, but belongs to the statement that runs it. */

@@ -28,7 +28,7 @@ import dev.fencing.sqlrules.parse.HistoryLoader;
 import dev.fencing.sqlrules.parse.ParsedScript;
 import dev.fencing.sqlrules.parse.ParsedSql;
 import dev.fencing.sqlrules.parse.TableNamePrefilter;
-import dev.fencing.sqlrules.result.Exemptions;
+import dev.fencing.sqlrules.result.AllowanceEffects;
 import dev.fencing.sqlrules.result.PendingResult;
 import dev.fencing.sqlrules.result.ResultFilters;
 import dev.fencing.sqlrules.result.ResultMerger;
@@ -381,9 +381,9 @@ public final class SqlRules {
         List<CheckResult> results = new ArrayList<>();
         byScript.forEach((script, own) -> {
             own.sort(Comparator.comparingInt(PendingResult::start));
-            Exemptions exemptions = commentsApply
+            AllowanceEffects exemptions = commentsApply
                     ? Allowances.apply(script, own, tables.declarations(), today, origin)
-                    : Exemptions.NONE;
+                    : AllowanceEffects.NONE;
             sources.add(script.source());
             results.add(ScriptFindings.of(script, own, exemptions));
         });

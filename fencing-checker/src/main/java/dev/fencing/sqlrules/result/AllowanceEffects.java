@@ -12,7 +12,8 @@ import java.util.Set;
  * @param replaced the violations that an invalid allowance would have covered; the allowance is reported instead
  * @param findings the invalid and unused allowances
  */
-public record Exemptions(Map<PendingResult, String> allowed, Set<PendingResult> replaced, List<Finding> findings) {
+public record AllowanceEffects(
+        Map<PendingResult, String> allowed, Set<PendingResult> replaced, List<Finding> findings) {
 
-    public static final Exemptions NONE = new Exemptions(Map.of(), Set.of(), List.of());
+    public static final AllowanceEffects NONE = new AllowanceEffects(Map.of(), Set.of(), List.of());
 }

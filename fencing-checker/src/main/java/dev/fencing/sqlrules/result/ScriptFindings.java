@@ -37,11 +37,11 @@ public final class ScriptFindings {
     }
 
     /** Returns the findings in source order, and a site for every write. */
-    public static CheckResult of(ParsedScript script, List<PendingResult> results, Exemptions exemptions) {
+    public static CheckResult of(ParsedScript script, List<PendingResult> results, AllowanceEffects exemptions) {
         return new ScriptFindings(script, results).build(results, exemptions);
     }
 
-    private CheckResult build(List<PendingResult> results, Exemptions exemptions) {
+    private CheckResult build(List<PendingResult> results, AllowanceEffects exemptions) {
         List<Finding> findings = new ArrayList<>(exemptions.findings());
         List<WriteSite> sites = new ArrayList<>();
         IdentityHashMap<Rule, Integer> summaryIndexes = new IdentityHashMap<>();

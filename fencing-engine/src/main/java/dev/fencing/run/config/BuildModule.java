@@ -1,14 +1,12 @@
-package dev.fencing.run.guards;
+package dev.fencing.run.config;
 
-import dev.fencing.run.config.CheckConfig;
-import dev.fencing.run.config.ModuleConfig;
 import java.util.function.Supplier;
 
 /** A module of the build. Its dependencies are resolved only if they are needed. */
-public record BuildModule(ModuleConfig module, Supplier<RuntimeLibraries> dependencies) {
+public record BuildModule(ModuleConfig module, Supplier<ModuleLibraries> dependencies) {
 
     /** Creates a module that shares its declarations with no other. */
-    public BuildModule(CheckConfig config, Supplier<RuntimeLibraries> dependencies) {
+    public BuildModule(CheckConfig config, Supplier<ModuleLibraries> dependencies) {
         this(ModuleConfig.alone(config), dependencies);
     }
 }

@@ -1,8 +1,6 @@
-package dev.fencing.run.guards;
+package dev.fencing.run.config;
 
 import dev.fencing.database.guards.GuardDialect;
-import dev.fencing.run.config.ConfigurationException;
-import dev.fencing.run.config.FrontEnd;
 import dev.fencing.sql.syntax.dialect.Drivers;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -17,9 +15,9 @@ import java.util.stream.Stream;
  * @param declared those that a POM names, in any profile
  * @param resolved those on the class path, including transitive ones
  */
-public record RuntimeLibraries(List<Library> declared, List<Library> resolved) {
+public record ModuleLibraries(List<Library> declared, List<Library> resolved) {
 
-    public static final RuntimeLibraries NONE = new RuntimeLibraries(List.of(), List.of());
+    public static final ModuleLibraries NONE = new ModuleLibraries(List.of(), List.of());
 
     private static final String H2 = "h2";
 
@@ -27,8 +25,8 @@ public record RuntimeLibraries(List<Library> declared, List<Library> resolved) {
     public record Library(String groupId, String artifactId, boolean testOnly) {}
 
     /** Identifies libraries by the names that Maven and Gradle give their jars, where no POM describes them. */
-    public static RuntimeLibraries ofJars(List<Path> main, List<Path> test) {
-        return new RuntimeLibraries(
+    public static ModuleLibraries ofJars(List<Path> main, List<Path> test) {
+        return new ModuleLibraries(
                 main.stream().map(jar -> library(jar, false)).toList(),
                 test.stream()
                         .map(jar -> library(jar, true))

@@ -1,6 +1,4 @@
-/**
- * The options of a run, and what it needs to know about its front end.
- */
+/** The options of a run, and what it needs to know about its front end. */
 @NullMarked
 package dev.fencing.run.config;
 

@@ -8,8 +8,10 @@ import dev.fencing.input.names.RealNames;
 import dev.fencing.run.check.read.Build;
 import dev.fencing.run.check.read.DeclaredNames;
 import dev.fencing.run.check.read.LoadedModule;
+import dev.fencing.run.config.BuildModule;
 import dev.fencing.run.config.CheckConfig;
 import dev.fencing.run.config.ConfigurationException;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.sql.tables.Declarations;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +47,7 @@ public final class GuardRun {
         }
     }
 
-    private static GuardScript of(Build build, LoadedModule module, RuntimeLibraries dependencies, GuardMode mode) {
+    private static GuardScript of(Build build, LoadedModule module, ModuleLibraries dependencies, GuardMode mode) {
         CheckConfig config = module.config();
         List<String> dialects = dependencies.dialects(config.dialect());
         if (dialects.stream().filter(dialect -> !dialect.equals("h2")).count() > 1) {

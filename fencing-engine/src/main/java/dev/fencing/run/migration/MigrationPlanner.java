@@ -67,21 +67,23 @@ final class MigrationPlanner {
             }
         }
         if (target.target() instanceof PlainScriptTarget) {
-            notes.messages().add("No Flyway migration or Liquibase changelog was found, so this is a plain script. If there are"
-                    + " migrations, "
-                    + module.config()
-                            .frontEnd()
-                            .choose(
-                                    "run the goal at the root of the build, or name their folder with -Dfencing.migrations.",
-                                    "name their folder with -Pfencing.migrations.",
-                                    "name their folder."));
+            notes.messages()
+                    .add("No Flyway migration or Liquibase changelog was found, so this is a plain script. If there are"
+                            + " migrations, "
+                            + module.config()
+                                    .frontEnd()
+                                    .choose(
+                                            "run the goal at the root of the build, or name their folder with -Dfencing.migrations.",
+                                            "name their folder with -Pfencing.migrations.",
+                                            "name their folder."));
             // Such a script can be run repeatedly, and MySQL cannot add a column only if it is missing.
             for (String dialect : dialects) {
                 tables.stream()
                         .flatMap(table ->
                                 PendingChanges.addEpochColumns(dialect, real.place(table, dialect, true)).stream())
-                        .forEach(statement -> notes.steps().add("The script adds no column. Unless the table has this one, add"
-                                + " it to your schema, and run first: " + statement));
+                        .forEach(statement -> notes.steps()
+                                .add("The script adds no column. Unless the table has this one, add"
+                                        + " it to your schema, and run first: " + statement));
             }
         }
         for (GuardedTable table : tables) {
@@ -107,8 +109,9 @@ final class MigrationPlanner {
         if (changes.stream()
                 .anyMatch(each ->
                         each.dialect().equals("mysql") && !each.guards().sql().isEmpty())) {
-            notes.steps().add("With binary logging, MySQL creates triggers only for a user with SUPER, or after"
-                    + " SET GLOBAL log_bin_trust_function_creators = 1.");
+            notes.steps()
+                    .add("With binary logging, MySQL creates triggers only for a user with SUPER, or after"
+                            + " SET GLOBAL log_bin_trust_function_creators = 1.");
         }
         if (options.modes().wantsGuards() && !plan.files().isEmpty()) {
             // Seed data and test migrations may be in any module that uses the database.
@@ -132,16 +135,18 @@ final class MigrationPlanner {
         }
         files.putAll(plan.files());
         if (target.target() instanceof PlainScriptTarget && runtimeCanCreate(leaseTable, tables, changes)) {
-            notes.steps().add("If you need only the lease table, set fencing.runtime.create-lease-table=true, and delete the"
-                    + " script instead of running it.");
+            notes.steps()
+                    .add("If you need only the lease table, set fencing.runtime.create-lease-table=true, and delete the"
+                            + " script instead of running it.");
         }
         notes.steps().addAll(plan.steps());
         boolean skipsH2 = !dialects.equals(
                 module.dependencies().get().dialects(module.config().dialect()));
         if (skipsH2 && changes.stream().anyMatch(each -> !each.lease().table().isEmpty())) {
-            notes.steps().add(
-                    "The tests run no migrations on H2. For their lease table, put fencing.test.allow-fixtures=true in"
-                            + " src/test/resources/config/application.properties.");
+            notes.steps()
+                    .add(
+                            "The tests run no migrations on H2. For their lease table, put fencing.test.allow-fixtures=true in"
+                                    + " src/test/resources/config/application.properties.");
         }
         if (changes.stream().anyMatch(each -> !each.guards().sql().isEmpty()) && hasRunWithoutGuards()) {
             notes.deployment().add(RolloutSteps.firstGuards(module.config().frontEnd()));
@@ -158,7 +163,8 @@ final class MigrationPlanner {
         files.putAll(plan.files());
         notes.steps().addAll(plan.steps());
         if (TargetChoice.guarded(target.applied("")).stream().allMatch(removals.gone(target))) {
-            notes.deployment().addAll(RolloutSteps.afterRemoval(changes, module.config().frontEnd()));
+            notes.deployment()
+                    .addAll(RolloutSteps.afterRemoval(changes, module.config().frontEnd()));
         }
     }
 
@@ -175,18 +181,20 @@ final class MigrationPlanner {
     private MigrationTarget.Plan describe(Candidate target, List<PendingChanges> changes, LocalDateTime now) {
         MigrationTarget.Plan plan = target.target().plan(changes, now);
         plan.files().keySet().forEach(file -> notes.messages().add("Wrote " + target.shown(file)));
-        changes.forEach(each -> notes.messages().add(
-                each.isEmpty()
-                        ? "The migrations for " + each.dialect() + " in "
-                                + target.shown(target.target().path()) + " are up to date."
-                        : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
+        changes.forEach(each -> notes.messages()
+                .add(
+                        each.isEmpty()
+                                ? "The migrations for " + each.dialect() + " in "
+                                        + target.shown(target.target().path()) + " are up to date."
+                                : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
         if (!plan.files().isEmpty()) {
             changes.stream()
                     .flatMap(each -> each.guards().removed().stream())
                     .forEach(
-                            table -> notes.warnings().add(
-                                    "The new migration drops the guards of " + table
-                                            + ", because this run found no declaration of it. If it is still fenced, delete the new files."));
+                            table -> notes.warnings()
+                                    .add(
+                                            "The new migration drops the guards of " + table
+                                                    + ", because this run found no declaration of it. If it is still fenced, delete the new files."));
         }
         return plan;
     }
@@ -230,7 +238,8 @@ final class MigrationPlanner {
                 .flatMap(each -> each.declared().stream()
                         .filter(table -> !own.contains(table) || !each.hasDatabaseOf(target.in())))
                 .toList();
-        notes.steps().addAll(counters(target.in()).steps(changes, target.target().histories(), elsewhere));
+        notes.steps()
+                .addAll(counters(target.in()).steps(changes, target.target().histories(), elsewhere));
         if (countersByGroup.values().stream().allMatch(NamedCounters::isEmpty)) {
             (target.target() instanceof PlainScriptTarget ? own : changes.altered())
                     .stream()

@@ -16,11 +16,7 @@ import java.util.stream.Stream;
  * @param deployment how to deploy the migration while the application is running
  */
 public record MigrationResult(
-        List<Path> written,
-        List<String> messages,
-        List<String> warnings,
-        List<String> steps,
-        List<String> deployment) {
+        List<Path> written, List<String> messages, List<String> warnings, List<String> steps, List<String> deployment) {
 
     /** Passes each line of the outcome to a log that has no levels. */
     public void print(Consumer<String> log) {

@@ -7,8 +7,8 @@ import dev.fencing.run.check.read.Build;
 import dev.fencing.run.check.read.DeclaredNames;
 import dev.fencing.run.check.read.LoadedModule;
 import dev.fencing.run.check.read.NamedCounters;
+import dev.fencing.run.config.BuildModule;
 import dev.fencing.run.config.ConfigurationException;
-import dev.fencing.run.guards.BuildModule;
 import dev.fencing.run.migration.TargetChoice.Candidate;
 import dev.fencing.run.migration.TargetChoice.Loaded;
 import java.io.IOException;
@@ -38,21 +38,20 @@ public final class MigrationRun {
      */
     public static MigrationResult of(List<BuildModule> modules, MigrationOptions options, LocalDateTime now) {
         List<Loaded> loaded;
-GuardRemovals removals;
-List<String> effects;
-Map<String, NamedCounters> countersByGroup = new HashMap<>();
+        GuardRemovals removals;
+        List<String> effects;
+        Map<String, NamedCounters> countersByGroup = new HashMap<>();
         try (Build build =
                 Build.complete(modules.stream().map(BuildModule::module).toList())) {
             loaded = load(modules, build);
-removals = new GuardRemovals(build, options);
+            removals = new GuardRemovals(build, options);
             effects = UnfencedEffects.in(build);
             for (LoadedModule module : build.modules()) {
-                countersByGroup.computeIfAbsent(
-                        module.module().tableGroup(), group -> NamedCounters.in(build, group));
+                countersByGroup.computeIfAbsent(module.module().tableGroup(), group -> NamedCounters.in(build, group));
             }
         }
         MigrationNotes notes = new MigrationNotes();
-ReadableInputs.require(loaded, notes);
+        ReadableInputs.require(loaded, notes);
         List<Candidate> targets = TargetChoice.in(loaded);
         boolean wantsGuards = options.modes().wantsGuards();
         List<Candidate> abandoned = wantsGuards ? TargetChoice.abandoned(loaded, targets) : List.of();
@@ -68,7 +67,7 @@ ReadableInputs.require(loaded, notes);
         options.requireDeclared(
                 loaded.stream().flatMap(each -> each.declared().stream()).toList());
         MigrationPlanner planner = new MigrationPlanner(loaded, options, removals, countersByGroup, notes);
-targets.forEach(target -> planner.plan(target, targets, now));
+        targets.forEach(target -> planner.plan(target, targets, now));
         abandoned.forEach(target -> planner.planRemoval(target, now));
         planner.files().forEach(MigrationRun::create);
         notes.messages().addAll(effects);
@@ -78,10 +77,11 @@ targets.forEach(target -> planner.plan(target, targets, now));
                 && !loaded.stream()
                         .flatMap(each -> each.declared().stream())
                         .allMatch(GuardedTable::requestsMayWrite)) {
-            notes.steps().addAll(NewlyRefusedCode.in(
-                    modules.stream().map(BuildModule::module).toList(),
-                    loaded,
-                    !options.modes().mode().equals(Optional.of(GuardMode.OBSERVE))));
+            notes.steps()
+                    .addAll(NewlyRefusedCode.in(
+                            modules.stream().map(BuildModule::module).toList(),
+                            loaded,
+                            !options.modes().mode().equals(Optional.of(GuardMode.OBSERVE))));
         }
         return notes.result(List.copyOf(planner.files().keySet()));
     }

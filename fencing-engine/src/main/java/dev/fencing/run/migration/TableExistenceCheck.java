@@ -10,13 +10,12 @@ import dev.fencing.run.migration.TargetChoice.Candidate;
 import java.util.List;
 
 /**
- * Refuses a table that the migrations do not create, unless the user has said that it exists. Guards for it would
- * fail the deployment, or protect another table of its name.
+ * Refuses a table that the migrations do not create, unless the user has said that it exists. Guards for it would fail
+ * the deployment, or protect another table of its name.
  */
 record TableExistenceCheck(MigrationOptions options, MigrationNotes notes) {
 
-    void check(
-            GuardedTable table, Candidate target, RealTables real, List<String> dialects, boolean getsGuards) {
+    void check(GuardedTable table, Candidate target, RealTables real, List<String> dialects, boolean getsGuards) {
         List<String> problems = dialects.stream()
                 .flatMap(dialect -> real.missing(table, dialect).stream())
                 .toList();
@@ -36,7 +35,8 @@ record TableExistenceCheck(MigrationOptions options, MigrationNotes notes) {
         if (table.requestsMayWrite()
                 || (!options.modes().wantsGuards() && table.order() == GuardedTable.Order.TRANSACTION)) {
             if (isUnknown) {
-                notes.warnings().add(problems.get(0) + " If Hibernate or a script creates it, nothing needs to change.");
+                notes.warnings()
+                        .add(problems.get(0) + " If Hibernate or a script creates it, nothing needs to change.");
             }
             return;
         }
@@ -46,12 +46,14 @@ record TableExistenceCheck(MigrationOptions options, MigrationNotes notes) {
                     + ". Nothing was written.");
         }
         if (!options.modes().wantsGuards()) {
-            notes.steps().add("No migration creates " + table.name() + ". Make sure that it exists, with its epoch column.");
+            notes.steps()
+                    .add("No migration creates " + table.name() + ". Make sure that it exists, with its epoch column.");
             return;
         }
-        notes.steps().add("No migration creates " + table.name() + ". "
-                + (getsGuards
-                        ? "Make sure that it exists, with any epoch column, before its guards are installed."
-                        : "It is not guarded: create it in a migration, and run this goal again."));
+        notes.steps()
+                .add("No migration creates " + table.name() + ". "
+                        + (getsGuards
+                                ? "Make sure that it exists, with any epoch column, before its guards are installed."
+                                : "It is not guarded: create it in a migration, and run this goal again."));
     }
 }

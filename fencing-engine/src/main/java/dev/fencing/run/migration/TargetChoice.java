@@ -17,7 +17,7 @@ import dev.fencing.run.check.read.LoadedModule;
 import dev.fencing.run.config.CheckConfig;
 import dev.fencing.run.config.ConfigurationException;
 import dev.fencing.run.config.FrontEnd;
-import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.sql.tables.Declarations;
 import dev.fencing.sql.tables.TableName;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 final class TargetChoice {
 
     /** A module with what it contains and declares. */
-    record Loaded(LoadedModule module, Supplier<RuntimeLibraries> dependencies, Declarations declarations) {
+    record Loaded(LoadedModule module, Supplier<ModuleLibraries> dependencies, Declarations declarations) {
 
         CheckConfig config() {
             return module.config();

@@ -2,7 +2,7 @@ package dev.fencing.run.migration;
 
 import dev.fencing.database.migrations.LiquibaseTarget;
 import dev.fencing.database.migrations.PlainScriptTarget;
-import dev.fencing.run.guards.RuntimeLibraries;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.run.migration.TargetChoice.Candidate;
 import dev.fencing.run.migration.TargetChoice.Loaded;
 import java.util.List;
@@ -28,7 +28,7 @@ final class TargetDatabases {
         }
         String tool = target.target() instanceof LiquibaseTarget ? "liquibase" : "flyway";
         for (Loaded each : modules) {
-            RuntimeLibraries libraries = each.dependencies().get();
+            ModuleLibraries libraries = each.dependencies().get();
             if (module.hasDatabaseOf(each)
                     && libraries.hasH2()
                     && !new MigrationsOnH2(tool, each.config()).areSwitchedOff(!libraries.hasH2OutsideTests())) {

@@ -90,7 +90,8 @@ public final class JobTableSurvey {
                 .filter(MapperStatement::selects)
                 .collect(Collectors.toMap(
                         MapperStatement::method, each -> each.text().text(), (one, other) -> one));
-        JobTableSearch.Result found = program.sourceCheck().jobTables(new JobTableSearch(List.copyOf(updates.values()), queries, table -> keys(table, schemas)));
+        JobTableSearch.Result found = program.sourceCheck()
+                .jobTables(new JobTableSearch(List.copyOf(updates.values()), queries, table -> keys(table, schemas)));
         List<SurveyedJobTable> tables = new ArrayList<>();
         for (ClaimTable table : declared.claims()) {
             Optional<JobTableSearch.Table> seen = found.tables().stream()

@@ -1,6 +1,4 @@
-/**
- * Surveys the jobs and job tables of a build, which needs no declaration.
- */
+/** Surveys the jobs and job tables of a build, which needs no declaration. */
 @NullMarked
 package dev.fencing.run.survey;
 

@@ -1,8 +1,8 @@
 package dev.fencing.input.java;
 
-import dev.fencing.run.check.sources.JavaSourceCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.sql.tables.Declarations;
 import dev.fencing.sql.tables.TableOptions;
 import dev.fencing.sqlrules.check.SqlRules;

@@ -1,7 +1,7 @@
 package dev.fencing.input.java;
 
-import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.finding.CheckResult;
+import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.sql.tables.Declarations;
 import dev.fencing.sqlrules.check.SqlRules;
 import java.time.LocalDate;
@@ -19,7 +19,8 @@ public final class SourceCheck {
     }
 
     public static CheckResult of(JavaSources sources, Declarations tables, SqlRules checker, LocalDate today) {
-        return new JavaSourceCheck(sources).check(tables, checker, today, Set.of(), Map.of(), Map.of(), Set.of(), List.of(), path -> {})
+        return new JavaSourceCheck(sources)
+                .check(tables, checker, today, Set.of(), Map.of(), Map.of(), Set.of(), List.of(), path -> {})
                 .result();
     }
 }

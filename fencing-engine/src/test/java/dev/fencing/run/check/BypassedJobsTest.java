@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The write of a {@code @FencedJob} counts as fenced only if that job takes its lease on every path. */
-final class UnleasedJobsTest {
+final class BypassedJobsTest {
 
     @TempDir
     Path folder;

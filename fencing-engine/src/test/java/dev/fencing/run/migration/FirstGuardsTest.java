@@ -2,7 +2,7 @@ package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.config.BuildModule;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.fencing.database.migrations.LeaseTable;
 import dev.fencing.input.file.ReportPath;
-import dev.fencing.run.guards.BuildModule;
-import dev.fencing.run.guards.RuntimeLibraries;
-import dev.fencing.run.guards.RuntimeLibraries.Library;
+import dev.fencing.run.config.BuildModule;
+import dev.fencing.run.config.ModuleLibraries;
+import dev.fencing.run.config.ModuleLibraries.Library;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -149,7 +149,7 @@ class FlywayMigrationTest extends MigratedProject {
     @Test
     void aFirstMigrationComesAfterTheBaseline() throws IOException {
         resource("application.properties", "spring.flyway.baseline-on-migrate=true");
-        RuntimeLibraries flyway = new RuntimeLibraries(
+        ModuleLibraries flyway = new ModuleLibraries(
                 List.of(new Library("org.flywaydb", "flyway-core", false)),
                 List.of(new Library("org.postgresql", "postgresql", false)));
 
@@ -202,7 +202,7 @@ class FlywayMigrationTest extends MigratedProject {
     @Test
     void errorsNameTheRemedy() throws IOException {
         resource("db/migration/V1__init.sql", CREATE);
-        RuntimeLibraries onlyInTests = new RuntimeLibraries(
+        ModuleLibraries onlyInTests = new ModuleLibraries(
                 List.of(
                         new Library("com.h2database", "h2", true),
                         new Library("org.testcontainers", "postgresql", true)),

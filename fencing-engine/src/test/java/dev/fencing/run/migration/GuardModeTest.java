@@ -3,7 +3,7 @@ package dev.fencing.run.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.config.BuildModule;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

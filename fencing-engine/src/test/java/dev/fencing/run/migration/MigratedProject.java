@@ -8,11 +8,11 @@ import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.run.check.CheckedFolder;
+import dev.fencing.run.config.BuildModule;
+import dev.fencing.run.config.ModuleLibraries;
+import dev.fencing.run.config.ModuleLibraries.Library;
 import dev.fencing.run.config.TestConfig;
-import dev.fencing.run.guards.BuildModule;
 import dev.fencing.run.guards.GuardRun;
-import dev.fencing.run.guards.RuntimeLibraries;
-import dev.fencing.run.guards.RuntimeLibraries.Library;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +32,8 @@ public abstract class MigratedProject extends CheckedFolder {
     protected String tables = "account:-:TRANSACTION";
     protected String dialect = "auto";
 
-    protected static RuntimeLibraries drivers(String... artifactIds) {
-        return new RuntimeLibraries(
+    protected static ModuleLibraries drivers(String... artifactIds) {
+        return new ModuleLibraries(
                 Stream.of(artifactIds)
                         .map(id -> new Library("example", id, false))
                         .toList(),

@@ -2,9 +2,9 @@ package dev.fencing.run.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.run.guards.BuildModule;
-import dev.fencing.run.guards.RuntimeLibraries;
-import dev.fencing.run.guards.RuntimeLibraries.Library;
+import dev.fencing.run.config.BuildModule;
+import dev.fencing.run.config.ModuleLibraries;
+import dev.fencing.run.config.ModuleLibraries.Library;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -100,7 +100,7 @@ class MigrationsOnH2Test extends MigratedProject {
     }
 
     private MigrationResult migrateWithH2InTests() {
-        RuntimeLibraries libraries = new RuntimeLibraries(
+        ModuleLibraries libraries = new ModuleLibraries(
                 List.of(new Library("example", "postgresql", false), new Library("example", "h2", true)), List.of());
         return MigrationRun.of(
                 List.of(new BuildModule(project().build(), () -> libraries)), MigrationOptions.NONE, NOW);

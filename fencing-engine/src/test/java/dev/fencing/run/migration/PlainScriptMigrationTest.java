@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
-import dev.fencing.run.guards.BuildModule;
+import dev.fencing.run.config.BuildModule;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package dev.fencing.run.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.run.config.BuildModule;
 import dev.fencing.run.config.ModuleConfig;
 import dev.fencing.run.config.ModuleConfig.Role;
-import dev.fencing.run.guards.BuildModule;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -136,7 +136,7 @@ public record EntityCheck(ProgramIndex module, Declarations declarations) {
                         .flatMap(entity -> entity.rows().stream())
                         .flatMap(table -> declarations.fenced(table).stream())
                         .filter(table ->
-                                !table.hasEpochColumn() || module.outside().exists(ManagedEntities.HIBERNATE_7))
+                                !table.hasEpochColumn() || module.classPath().exists(ManagedEntities.HIBERNATE_7))
                         .forEach(table -> body.problems()
                                 .add(new Problem(
                                         Rule.MutableFencedEntity,

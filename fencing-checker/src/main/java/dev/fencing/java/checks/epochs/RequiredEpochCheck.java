@@ -1,15 +1,15 @@
 package dev.fencing.java.checks.epochs;
 
-import dev.fencing.java.claims.ClaimAnalysis;
-import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.finding.Provenance;
 import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.java.flow.evaluation.EpochResults;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.execution.CallContexts;
 import dev.fencing.java.jobs.execution.Components;
 import dev.fencing.java.jobs.execution.EntryPoints;
+import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.java.libraries.ThreadTransactions;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.calls.EpochRequirements;
@@ -34,7 +34,8 @@ import java.util.function.Predicate;
  * {@code EpochNotFromClaim} only if it is known not to be the claim's. If its origin is merely lost, it is
  * {@code UnverifiableEpoch}.
  */
-public record RequiredEpochCheck(CallGraph graph, ClaimAnalysis claims, PresentedEpochs presented, CallContexts contexts) {
+public record RequiredEpochCheck(
+        CallGraph graph, ClaimAnalysis claims, PresentedEpochs presented, CallContexts contexts) {
 
     /** Returns the required epochs that are not proved to be the claim's, apart from those that are already judged. */
     public List<MethodState.Passed> unproved(MethodState body, List<MethodState.Passed> judged) {
@@ -153,7 +154,7 @@ public record RequiredEpochCheck(CallGraph graph, ClaimAnalysis claims, Presente
     }
 
     private boolean holds(StaticType container, String className) {
-        
+
         return container.arguments().stream()
                 .anyMatch(each ->
                         (graph.isApplication(each.name()) && graph.module().isSubtype(className, each.name()))
@@ -162,7 +163,7 @@ public record RequiredEpochCheck(CallGraph graph, ClaimAnalysis claims, Presente
 
     private void checkCallers(MethodState body, EpochRequirements.MethodParameter marked) {
         Member member = marked.method();
-        
+
         boolean isCalledByContainer = member.isConstructor()
                 ? Components.of(graph).contains(member.className())
                         && graph.callers(member).isEmpty()

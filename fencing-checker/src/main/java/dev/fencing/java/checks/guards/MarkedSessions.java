@@ -183,8 +183,8 @@ public final class MarkedSessions implements UnmarkedWriters {
      */
     private boolean hasProxies() {
         return Components.of(graph).areUsed()
-                && (!module.outside().exists(ThreadTransactions.STEREOTYPE)
-                        || module.outside().exists(FencingRuntime.TOKEN));
+                && (!module.classPath().exists(ThreadTransactions.STEREOTYPE)
+                        || module.classPath().exists(FencingRuntime.TOKEN));
     }
 
     private boolean setsMark(Member member, boolean epochIsEnough) {

@@ -50,8 +50,8 @@ record AfterCommitCheck(CallGraph graph, JobStarts starts, SpringModel spring) {
     }
 
     private Problem problem(Span at, Start start) {
-        String job =
-                start.call().map(name -> name + " in ").orElse("The @FencedJob ") + start.member().sourceName();
+        String job = start.call().map(name -> name + " in ").orElse("The @FencedJob ")
+                + start.member().sourceName();
         String message = job + " starts after a commit, while that transaction is still bound to the thread."
                 + " It throws IllegalStateException, and its work is lost.";
         return new Problem(Rule.JobInTransaction, at, message, fix(start));

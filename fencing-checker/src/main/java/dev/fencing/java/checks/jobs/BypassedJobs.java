@@ -18,7 +18,7 @@ import java.util.Set;
  * Remembers the jobs that were found to run without their lease. Paths end at a {@code @FencedJob}, so its writes are
  * first listed as fenced, and can be corrected only when all files have been checked.
  */
-public final class UnleasedJobs {
+public final class BypassedJobs {
 
     /** The place and the rule of the finding that says so. */
     private record Cause(String path, int start, Rule rule) {}
@@ -26,12 +26,12 @@ public final class UnleasedJobs {
     private final CallGraph graph;
     private final Map<Member, Cause> causes = new LinkedHashMap<>();
 
-    private UnleasedJobs(ProgramIndex module) {
+    private BypassedJobs(ProgramIndex module) {
         this.graph = CallGraph.of(module);
     }
 
-    public static UnleasedJobs of(ProgramIndex module) {
-        return module.shared(UnleasedJobs.class, UnleasedJobs::new);
+    public static BypassedJobs of(ProgramIndex module) {
+        return module.shared(BypassedJobs.class, BypassedJobs::new);
     }
 
     void add(Member job, Member reportedIn, Span at, Rule rule) {

@@ -102,9 +102,8 @@ final class BypassedProxyCheck {
         String origin = found.origin().member().sourceName();
         Mention place = reportedAt(found);
         String caller = place.member().equals(member) ? "This call" : member.sourceName();
-        String message =
-                caller + (found.isCertain() ? " runs" : " may run") + " the @FencedJob " + job.sourceName()
-                        + " on an object from " + origin + ", which has no proxy. The job then runs without its lease";
+        String message = caller + (found.isCertain() ? " runs" : " may run") + " the @FencedJob " + job.sourceName()
+                + " on an object from " + origin + ", which has no proxy. The job then runs without its lease";
         String fix = Trees.isThis(found.origin().at())
                 ? "Do not pass this in " + origin + ". Let Spring inject the bean into the code that runs it."
                 : "Let Spring inject " + job.in().type().name() + " as a bean, instead of using the object from "
@@ -195,6 +194,6 @@ final class BypassedProxyCheck {
             String fix,
             FileFindings findings) {
         new JobProblem(member, Rule.UnproxiedJob, at, message, fix).report(tables, " and may write", findings);
-        UnleasedJobs.of(graph.module()).add(job, member, at, tables.isEmpty() ? Rule.UnproxiedJob : Rule.UnfencedWrite);
+        BypassedJobs.of(graph.module()).add(job, member, at, tables.isEmpty() ? Rule.UnproxiedJob : Rule.UnfencedWrite);
     }
 }

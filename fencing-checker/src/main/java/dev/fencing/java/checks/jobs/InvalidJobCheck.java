@@ -214,7 +214,8 @@ record InvalidJobCheck(CallGraph graph, JobSettings job) {
                 || members.stream().anyMatch(each -> transactions.of(each).isPresent())) {
             return Optional.empty();
         }
-        String reason = "its proxy cannot override the final method " + finalMethod.get().sourceName();
+        String reason = "its proxy cannot override the final method "
+                + finalMethod.get().sourceName();
         return Optional.of(new Refusal(reason, "Remove final.", false));
     }
 

@@ -1,7 +1,7 @@
 package dev.fencing.java.checks.jobs;
 
-import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
 import dev.fencing.java.jobs.execution.FencedJobMethods;
@@ -73,7 +73,7 @@ public final class JobStartCheck {
                 graph.module().files().stream().anyMatch(file -> file.text().contains("NonJobWriter"));
         // A module can start another module's job without naming the runtime.
         this.isNeeded = graph.module().files().stream().anyMatch(file -> ThreadTransactions.isUsedIn(file.text()))
-                || (orm.hasTransactionFence() && graph.module().outside().exists(FencingRuntime.JOBS));
+                || (orm.hasTransactionFence() && graph.module().classPath().exists(FencingRuntime.JOBS));
     }
 
     /** Whether files without SQL must be checked too. */
@@ -122,15 +122,15 @@ public final class JobStartCheck {
                 .flatMap(Optional::stream)
                 .forEach(problem -> findings.put(problem.in(member.in().file())));
         new InvalidJobCheck(graph, job).refusal().ifPresent(refusal -> {
-            String message = "The @FencedJob " + member.sourceName()
-                    + " stops the application at startup, because " + refusal.reason();
+            String message = "The @FencedJob " + member.sourceName() + " stops the application at startup, because "
+                    + refusal.reason();
             Set<FencedTable> tables = paths.tables(member).isEmpty() ? withPredicate(member) : paths.tables(member);
             Rule rule = refusal.isCertain() ? Rule.InvalidJob : Rule.UnproxiedJob;
             JobProblem problem = new JobProblem(member, rule, job.span(), message, refusal.fix());
             problem.report(
                     refusal.isCertain() ? tables : Set.of(), ". It is therefore no valid job, but writes", findings);
             if (refusal.isCertain()) {
-                UnleasedJobs.of(graph.module()).add(member, member, job.span(), Rule.UnfencedWrite);
+                BypassedJobs.of(graph.module()).add(member, member, job.span(), Rule.UnfencedWrite);
             }
         });
     }
@@ -163,7 +163,7 @@ public final class JobStartCheck {
         String fix = "Add the dependency dev.fencing:fencing-runtime-core to that application.";
         findings.put(
                 new Problem(Rule.UnfencedWrite, at, message, fix).in(job.in().file()));
-        UnleasedJobs.of(graph.module()).add(job, job, at, Rule.UnfencedWrite);
+        BypassedJobs.of(graph.module()).add(job, job, at, Rule.UnfencedWrite);
     }
 
     private void checkProxy(Member job, Annotation annotation, FileFindings findings) {
@@ -173,8 +173,7 @@ public final class JobStartCheck {
         // A write that has paths is reported by them. Without Spring, the annotation merely does nothing.
         boolean isWarning =
                 SpringPresence.of(graph).isAbsent(job) || !paths.tables(job).isEmpty();
-        String message =
-                "No proxy can intercept the @FencedJob " + job.sourceName() + ", so it never takes its lease";
+        String message = "No proxy can intercept the @FencedJob " + job.sourceName() + ", so it never takes its lease";
         String fix = OrmMessages.allowProxy(job, graph);
         Set<FencedTable> tables = isWarning ? Set.of() : withPredicate(job);
         if (!isWarning && tables.isEmpty() && !jobs.isOfMigration(job)) {

@@ -1,11 +1,11 @@
 package dev.fencing.java.checks.jobs;
 
-import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Fix;
 import dev.fencing.finding.Rule;
 import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.entities.EntityChanges;
 import dev.fencing.java.jobs.entities.EntityChanges.Site;

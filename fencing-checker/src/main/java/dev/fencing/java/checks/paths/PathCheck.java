@@ -1,6 +1,5 @@
 package dev.fencing.java.checks.paths;
 
-import dev.fencing.java.claims.OwnTransactions;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.FaultKind;
 import dev.fencing.finding.Finding;
@@ -12,6 +11,7 @@ import dev.fencing.finding.WriteSite;
 import dev.fencing.java.checks.entities.OrmRules;
 import dev.fencing.java.checks.entities.OrmRules.Fault;
 import dev.fencing.java.checks.entities.OrmWrites;
+import dev.fencing.java.claims.OwnTransactions;
 import dev.fencing.java.flow.state.AllowanceAnnotation;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
@@ -21,10 +21,10 @@ import dev.fencing.java.jobs.execution.HandlerMethods;
 import dev.fencing.java.jobs.execution.Start;
 import dev.fencing.java.jobs.paths.FindingPlacement;
 import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathVerdict;
 import dev.fencing.java.jobs.paths.PathWrite;
 import dev.fencing.java.jobs.paths.Paths;
 import dev.fencing.java.jobs.paths.Reach;
-import dev.fencing.java.jobs.paths.Reach.Verdict;
 import dev.fencing.java.jobs.paths.ReportedPath;
 import dev.fencing.java.jobs.paths.UnclearInjection;
 import dev.fencing.java.jobs.paths.WideCalls;
@@ -53,12 +53,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges each path to a write, and lists the writes and entry points. The paths that {@link FindingPlacement} brings to
- * one place share a finding.
+ * Reports each path that {@link PathVerdict} does not accept, and lists the writes and entry points. The paths that
+ * {@link FindingPlacement} brings to one place share a finding.
  */
 public final class PathCheck {
 
-    private record Group(Verdict verdict, Object cause, String allowedTable) {}
+    private record Group(PathVerdict verdict, Object cause, String allowedTable) {}
 
     /** The remedies that the paths to one place may need, in the order in which a finding names them. */
     private enum Need {
@@ -111,15 +111,16 @@ public final class PathCheck {
             List<ReportedPath> beginning =
                     paths.steps(member).stream().flatMap(this::beginningAt).toList();
             List<ReportedPath> here = Stream.concat(
-                            beginning.stream().filter(route -> route.verdict() != Verdict.ACCEPTED && !isMoved(route)),
+                            beginning.stream()
+                                    .filter(route -> route.verdict() != PathVerdict.ACCEPTED && !isMoved(route)),
                             remedies().stream().flatMap(each -> each.in(member).stream()))
                     .sorted(SHOWN_FIRST)
                     .toList();
             Set<String> allowed = report(member, here, findings);
             beginning.stream()
                     .sorted(Comparator.comparing(ReportedPath::verdict).reversed())
-                    .forEach(route -> entries.add(
-                            entryPoint(route, route.verdict() != Verdict.ACCEPTED && allowed.contains(table(route)))));
+                    .forEach(route -> entries.add(entryPoint(
+                            route, route.verdict() != PathVerdict.ACCEPTED && allowed.contains(table(route)))));
             paths.steps(member).forEach(step -> list(step, findings));
             paths.unfollowed(member).forEach(call -> findings.put(tooWide(call).in(file)));
             new StoredWriterCheck(graph, paths).check(member, findings);
@@ -157,7 +158,7 @@ public final class PathCheck {
     private Stream<ReportedPath> beginningAt(PathStep step) {
         Reach reach = step.reach();
         Optional<ReportedPath> own =
-                paths.start(step).map(start -> new ReportedPath(step, start, reach.from(start), false));
+                paths.start(step).map(start -> new ReportedPath(step, start, PathVerdict.of(reach, start), false));
         if (step.start().isPresent()
                 || own.filter(path -> path.start() == Start.JOB).isPresent()) {
             return own.stream();
@@ -167,7 +168,8 @@ public final class PathCheck {
                 .map(context -> new ReportedPath(
                         step,
                         context.start(),
-                        (context.reason(reach.table()).isPresent() ? reach.covered() : reach).from(context.start()),
+                        PathVerdict.of(
+                                context.reason(reach.table()).isPresent() ? reach.covered() : reach, context.start()),
                         true))
                 .distinct()
                 .sorted(Comparator.comparing(ReportedPath::start));
@@ -183,15 +185,17 @@ public final class PathCheck {
         Predicate<ReportedPath> isAllowed = route -> allowances.stream()
                 .anyMatch(each -> each.covers(route.step().reach().table().name()));
         boolean hasError =
-                routes.stream().anyMatch(isAllowed.negate().and(route -> route.verdict() == Verdict.REJECTED));
+                routes.stream().anyMatch(isAllowed.negate().and(route -> route.verdict() == PathVerdict.REJECTED));
         Map<Group, List<ReportedPath>> groups = routes.stream()
                 // One annotation settles an unknown entry point, however many of its calls write.
-                .filter(route ->
-                        route.verdict() == Verdict.REJECTED || route.isMoved() || !hasError || isAllowed.test(route))
+                .filter(route -> route.verdict() == PathVerdict.REJECTED
+                        || route.isMoved()
+                        || !hasError
+                        || isAllowed.test(route))
                 .collect(Collectors.groupingBy(
                         route -> new Group(
                                 route.verdict(),
-                                route.verdict() == Verdict.REJECTED ? cause(route) : "",
+                                route.verdict() == PathVerdict.REJECTED ? cause(route) : "",
                                 isAllowed.test(route) ? table(route) : ""),
                         LinkedHashMap::new,
                         Collectors.toList()));
@@ -203,7 +207,7 @@ public final class PathCheck {
             allowance.ifPresent(any -> allowed.add(table(route)));
             Set<Span> listed = new HashSet<>();
             for (ReportedPath rejected : group) {
-                if (rejected.verdict() != Verdict.REJECTED
+                if (rejected.verdict() != PathVerdict.REJECTED
                         || !listed.add(rejected.step().at().span())) {
                     continue;
                 }
@@ -238,13 +242,17 @@ public final class PathCheck {
         PathStep step = route.step();
         Optional<Finding> ofStatement = step.own().flatMap(PathWrite::ofStatement);
         if (ownTransactions.areMeantToFence(route)) {
-            return ownTransactions.unproved(PathEvidence.at(step), route, PathMessages.calls(chain(route)), () -> descriptions.of(routes));
+            return ownTransactions.unproved(
+                    PathEvidence.at(step), route, PathMessages.calls(chain(route)), () -> descriptions.of(routes));
         } else if (ofStatement.isPresent() && route.start().hasClaim() && !route.foreign()) {
             // With a claim at hand, the statement can fence itself, and the engine's advice shows how.
-            return ownTransactions.fixOfWorker(route).map(ofStatement.get()::advising).orElse(ofStatement.get());
+            return ownTransactions
+                    .fixOfWorker(route)
+                    .map(ofStatement.get()::advising)
+                    .orElse(ofStatement.get());
         }
         Finding at =
-                PathEvidence.at(step).as(route.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule());
+                PathEvidence.at(step).as(route.verdict() == PathVerdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule());
         String subject = step.own()
                 .map(PathWrite::subject)
                 .orElse(step.reach().open().isPresent() ? "This call may write" : "This call writes");
@@ -306,7 +314,7 @@ public final class PathCheck {
 
     private static Need need(ReportedPath route) {
         if (!route.isMoved()) {
-            return route.verdict() == Verdict.REJECTED
+            return route.verdict() == PathVerdict.REJECTED
                             && FindingPlacement.NO_JOB.contains(route.start())
                             && route.start() != Start.ESCAPED
                     ? Need.WRITER
@@ -339,7 +347,7 @@ public final class PathCheck {
                 findings.addUnlessListed(site.coveredBy(WriteSite.Cover.CLAIM_CHECK));
             } else if (all.stream()
                     .allMatch(each -> each.isFenced()
-                            ? reach.from(each.start()) == Verdict.ACCEPTED
+                            ? PathVerdict.of(reach, each.start()) == PathVerdict.ACCEPTED
                             : each.reason(reach.table()).isPresent()
                                     || (reach.isCovered() && !each.start().isBackground()))) {
                 findings.addUnlessListed(

@@ -18,9 +18,9 @@ import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.java.jobs.execution.Start;
 import dev.fencing.java.jobs.paths.CodeSummaryBuilder;
 import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathVerdict;
 import dev.fencing.java.jobs.paths.PathWrite;
 import dev.fencing.java.jobs.paths.Paths;
-import dev.fencing.java.jobs.paths.Reach;
 import dev.fencing.java.jobs.paths.ReachedWrite;
 import dev.fencing.java.jobs.paths.ReportedPath;
 import dev.fencing.java.libraries.ManagedEntities;
@@ -166,7 +166,7 @@ final class PathEvidence {
                 ? new Beginning(Origin.UNSEEN, List.of(), List.of(), false)
                 : beginnings.at(new Mention(first.member(), first.at()), route.start());
         // An unknown entry point is shown at only one of its calls.
-        List<PathStep> others = route.verdict() == Reach.Verdict.UNKNOWN ? paths.steps(first.member()) : List.of();
+        List<PathStep> others = route.verdict() == PathVerdict.UNKNOWN ? paths.steps(first.member()) : List.of();
         return new CallPaths.Entry(
                 start.origin(), first.table(), places(route.steps()), places(others), start.jobs(), start.uncalled());
     }

@@ -4,6 +4,7 @@ import dev.fencing.finding.Rule;
 import dev.fencing.java.jobs.execution.HandOffs;
 import dev.fencing.java.jobs.execution.Placements;
 import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathVerdict;
 import dev.fencing.java.jobs.paths.Paths;
 import dev.fencing.java.jobs.paths.Reach;
 import dev.fencing.java.libraries.BackgroundWork;
@@ -27,7 +28,8 @@ record StoredWriterCheck(CallGraph graph, Paths paths) {
             Reach reach = step.reach();
             boolean isAccepted = reach.isCovered()
                     && reach.table().hasEpochColumn()
-                    && paths.start(step).stream().allMatch(start -> reach.from(start) == Reach.Verdict.ACCEPTED);
+                    && paths.start(step).stream()
+                            .allMatch(start -> PathVerdict.of(reach, start) == PathVerdict.ACCEPTED);
             if (isAccepted
                     && (isStored(graph.body(member), step.at())
                             || (isFunction(member) && paths.start(step).isPresent()))) {

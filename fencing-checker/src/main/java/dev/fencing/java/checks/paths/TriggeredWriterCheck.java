@@ -13,10 +13,10 @@ import dev.fencing.java.jobs.execution.Placements;
 import dev.fencing.java.jobs.execution.Placements.Placement;
 import dev.fencing.java.jobs.execution.Start;
 import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathVerdict;
 import dev.fencing.java.jobs.paths.PathWrite;
 import dev.fencing.java.jobs.paths.Paths;
 import dev.fencing.java.jobs.paths.Reach;
-import dev.fencing.java.jobs.paths.Reach.Verdict;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.reporting.file.FileFindings;
@@ -115,7 +115,7 @@ public final class TriggeredWriterCheck {
         return reach.cover() == Reach.Cover.DECLARED
                 && reach.check() == Reach.Check.NONE
                 && paths.start(step).stream()
-                        .allMatch(start -> start != Start.JOB && reach.from(start) == Verdict.ACCEPTED);
+                        .allMatch(start -> start != Start.JOB && PathVerdict.of(reach, start) == PathVerdict.ACCEPTED);
     }
 
     /** Returns the jobs that trigger a write which their lease does not cover, or that have no lease. */
@@ -150,7 +150,8 @@ public final class TriggeredWriterCheck {
         List<Member> known =
                 jobs.stream().filter(Visit::isError).map(Visit::member).toList();
         jobs.removeIf(each -> !each.isError() && known.contains(each.member()));
-        jobs.sort(Comparator.comparing(Visit::isAtLimit).thenComparing(each -> each.member().sourceName()));
+        jobs.sort(Comparator.comparing(Visit::isAtLimit)
+                .thenComparing(each -> each.member().sourceName()));
         return jobs;
     }
 
@@ -239,7 +240,9 @@ public final class TriggeredWriterCheck {
         Optional<Span> call = job.call().map(Expression::span);
         return paths.steps(job.member()).stream()
                 .filter(step -> call.equals(Optional.of(step.at().span())))
-                .filter(step -> paths.start(step).map(step.reach()::from).equals(Optional.of(Verdict.REJECTED)))
+                .filter(step -> paths.start(step)
+                        .map(start -> PathVerdict.of(step.reach(), start))
+                        .equals(Optional.of(PathVerdict.REJECTED)))
                 .anyMatch(step -> step.reach().table().equals(write.reach().table()));
     }
 

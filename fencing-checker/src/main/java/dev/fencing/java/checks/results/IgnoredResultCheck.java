@@ -1,12 +1,12 @@
 package dev.fencing.java.checks.results;
 
-import dev.fencing.java.claims.ClaimMemberChecks;
 import dev.fencing.finding.FixKind;
 import dev.fencing.finding.Rule;
+import dev.fencing.java.claims.ClaimMemberChecks;
 import dev.fencing.java.flow.models.effects.Retries;
-import dev.fencing.java.flow.rejections.Mistake;
-import dev.fencing.java.flow.rejections.ResultAnalysis;
-import dev.fencing.java.flow.rejections.ResultAnalysis.Defect;
+import dev.fencing.java.flow.results.IgnoredResultAnalysis;
+import dev.fencing.java.flow.results.IgnoredResultAnalysis.Defect;
+import dev.fencing.java.flow.results.Mistake;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.summaries.BodyCalls;
@@ -21,18 +21,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reports {@code FencedResultIgnored} and {@code FencedOutSwallowed}. */
-public final class ResultCheck {
+public final class IgnoredResultCheck {
 
-    private ResultCheck() {}
+    private IgnoredResultCheck() {}
 
     public static List<Problem> check(
-            MethodState body,
-            BodyCalls calls,
-            TestedWriteCheck testedWrites,
-            ClaimMemberChecks.LastResults last) {
+            MethodState body, BodyCalls calls, TestedWriteCheck testedWrites, ClaimMemberChecks.LastResults last) {
         List<Problem> problems = new ArrayList<>();
         for (Statement code : body.code()) {
-            ResultAnalysis analysis = testedWrites.analyse(body, code, calls);
+            IgnoredResultAnalysis analysis = testedWrites.analyse(body, code, calls);
             if (!analysis.defects().isEmpty() && last.findBatches(body)) {
                 analysis = testedWrites.analyse(body, code, calls);
             }
@@ -63,16 +60,18 @@ public final class ResultCheck {
 
     /** A test that does not work is reported even where none is needed, because its author relies on it. */
     private static boolean isDropped(Defect defect) {
-        return defect.kind() == ResultAnalysis.Kind.IGNORED
+        return defect.kind() == IgnoredResultAnalysis.Kind.IGNORED
                 && Set.of(Mistake.UNUSED, Mistake.LOGGED).contains(defect.mistake());
     }
 
     private static boolean isCaught(Defect defect) {
-        return defect.kind() == ResultAnalysis.Kind.CAUGHT || defect.kind() == ResultAnalysis.Kind.CAUGHT_WITH_OTHERS;
+        return defect.kind() == IgnoredResultAnalysis.Kind.CAUGHT
+                || defect.kind() == IgnoredResultAnalysis.Kind.CAUGHT_WITH_OTHERS;
     }
 
     private static boolean goesOn(Defect defect) {
-        return defect.kind() == ResultAnalysis.Kind.RETRIED || defect.kind() == ResultAnalysis.Kind.CONTINUED;
+        return defect.kind() == IgnoredResultAnalysis.Kind.RETRIED
+                || defect.kind() == IgnoredResultAnalysis.Kind.CONTINUED;
     }
 
     private static Problem describe(Defect defect, MethodState body) {

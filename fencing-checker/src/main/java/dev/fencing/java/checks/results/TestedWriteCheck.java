@@ -4,9 +4,9 @@ import dev.fencing.finding.FixKind;
 import dev.fencing.finding.Rule;
 import dev.fencing.java.flow.models.orm.EntityQueries;
 import dev.fencing.java.flow.queries.DeclaredSql;
-import dev.fencing.java.flow.rejections.RejectionFact;
-import dev.fencing.java.flow.rejections.RejectionSummary;
-import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.results.IgnoredResultAnalysis;
+import dev.fencing.java.flow.results.RejectionFact;
+import dev.fencing.java.flow.results.RejectionSummary;
 import dev.fencing.java.flow.state.CallSite;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.flow.state.Problem;
@@ -68,13 +68,13 @@ public final class TestedWriteCheck {
         this.writers = summaries.reaching(this::writesItself);
     }
 
-    ResultAnalysis analyse(MethodState body, Statement code, BodyCalls calls) {
-        return ResultAnalysis.of(code, calls, summaries.deletedRowsIn(body));
+    IgnoredResultAnalysis analyse(MethodState body, Statement code, BodyCalls calls) {
+        return IgnoredResultAnalysis.of(code, calls, summaries.deletedRowsIn(body));
     }
 
-    List<Problem> check(MethodState body, ResultAnalysis analysis, BodyCalls calls) {
+    List<Problem> check(MethodState body, IgnoredResultAnalysis analysis, BodyCalls calls) {
         List<Problem> problems = new ArrayList<>();
-        for (ResultAnalysis.Tested tested : analysis.tested()) {
+        for (IgnoredResultAnalysis.Tested tested : analysis.tested()) {
             Expression write = tested.write();
             // A refused claim or acknowledgement has its own rules, and may be followed by other work.
             if (!calls.hasEffect(write)) {

@@ -1,6 +1,5 @@
 package dev.fencing.java.checks.sql;
 
-import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.finding.Bindings;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.Finding;
@@ -17,6 +16,7 @@ import dev.fencing.java.checks.entities.JobFence;
 import dev.fencing.java.checks.entities.SaveCheck;
 import dev.fencing.java.checks.epochs.EpochArgumentCheck;
 import dev.fencing.java.checks.epochs.EpochOrigins;
+import dev.fencing.java.claims.ClaimAnalysis;
 import dev.fencing.java.flow.models.builders.BuilderAdvice;
 import dev.fencing.java.flow.models.mybatis.MapperScripts;
 import dev.fencing.java.flow.models.orm.EntityQueries;

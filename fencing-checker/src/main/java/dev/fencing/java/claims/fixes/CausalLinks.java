@@ -65,7 +65,8 @@ public record CausalLinks(WorkerFacts facts, Declarations declarations) {
         return ofWorker.breaking(about(Causality.Kind.CHECK, Stream.of(member)))
                 .needing(about(
                         Causality.Kind.EPOCH,
-                        Stream.of(member).filter(each -> !facts.epochs().in(each).isEmpty())));
+                        Stream.of(member)
+                                .filter(each -> !facts.epochs().in(each).isEmpty())));
     }
 
     private Causality ofEpoch(Finding finding, Member member, Causality own) {

@@ -1,10 +1,5 @@
 package dev.fencing.java.claims.fixes;
 
-import dev.fencing.java.reporting.fixes.ComparedEpochs;
-import dev.fencing.java.reporting.fixes.Initiators;
-import dev.fencing.java.reporting.fixes.EpochAdvice;
-import dev.fencing.sqlrules.check.StatementRole;
-import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.Causality;
 import dev.fencing.finding.Finding;
@@ -21,12 +16,17 @@ import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.EpochTypes;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.Names;
+import dev.fencing.java.reporting.fixes.ComparedEpochs;
+import dev.fencing.java.reporting.fixes.EpochAdvice;
+import dev.fencing.java.reporting.fixes.Initiators;
+import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.sql.proof.claim.ClaimOutput;
 import dev.fencing.sql.tables.ClaimTable;
 import dev.fencing.sql.tables.Declarations;
 import dev.fencing.sql.tables.FencedTable;
 import dev.fencing.sql.tables.Wording;
+import dev.fencing.sqlrules.check.StatementRole;
 import dev.fencing.sqlrules.message.CallerFixes;
 import dev.fencing.sqlrules.message.ClaimMessages;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public final class ClaimAdvice implements EpochAdvice.OfClaims {
                     "This scheduled code claims no job. If it is a reaper, pass the epoch from its query for expired jobs, and do not read it again. A worker must pass the result of its claim.");
         } else if (finding.rule() == Rule.EpochNotFromClaim && finding.fixKind() == FixKind.TAKE_EPOCH) {
             return ofEpoch(finding, member);
-        
+
         } else if (finding.fixKind().stopsJob() && !declarations.claims().isEmpty()) {
             return ofRejection(finding, member);
         } else if (!NEED_CHECK.contains(finding.rule())
@@ -188,8 +188,8 @@ public final class ClaimAdvice implements EpochAdvice.OfClaims {
                         ? " A task beside the worker can set a flag that the worker reads."
                         : links.to(member).stream()
                                 .findFirst()
-                                .map(link -> " Return that outcome, and test it in " + link.caller().sourceName()
-                                        + " too.")
+                                .map(link -> " Return that outcome, and test it in "
+                                        + link.caller().sourceName() + " too.")
                                 .orElse(""));
     }
 

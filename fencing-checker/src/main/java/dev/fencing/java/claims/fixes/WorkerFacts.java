@@ -1,6 +1,5 @@
 package dev.fencing.java.claims.fixes;
 
-import dev.fencing.java.reporting.fixes.ComparedEpochs;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Fix;
 import dev.fencing.finding.FixKind;
@@ -12,6 +11,7 @@ import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.EpochTypes;
 import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.reporting.fixes.ComparedEpochs;
 import dev.fencing.java.reporting.fixes.Initiators;
 import dev.fencing.java.syntax.scope.BodySyntax;
 import dev.fencing.java.syntax.tree.Span;

@@ -1,6 +1,4 @@
-/**
- * Fits the fix of a finding to the code of its worker, and links it to its cause. No verdict depends on that.
- */
+/** Fits the fix of a finding to the code of its worker, and links it to its cause. No verdict depends on that. */
 @NullMarked
 package dev.fencing.java.claims.fixes;
 

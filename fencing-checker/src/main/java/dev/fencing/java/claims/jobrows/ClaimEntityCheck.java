@@ -8,7 +8,7 @@ import dev.fencing.finding.WriteSite;
 import dev.fencing.java.claims.fixes.WorkerFacts;
 import dev.fencing.java.claims.transactions.Gap;
 import dev.fencing.java.claims.transactions.RowStatement;
-import dev.fencing.java.claims.transactions.goals.HeldRowProofs;
+import dev.fencing.java.claims.transactions.proofs.HeldRowProofs;
 import dev.fencing.java.flow.models.mybatis.InheritedWrites;
 import dev.fencing.java.flow.models.orm.ImplicitWrites;
 import dev.fencing.java.flow.models.orm.RestExports;

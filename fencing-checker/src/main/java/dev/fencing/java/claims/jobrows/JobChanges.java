@@ -1,7 +1,7 @@
 package dev.fencing.java.claims.jobrows;
 
 import dev.fencing.java.claims.transactions.RowStatement;
-import dev.fencing.java.claims.transactions.goals.HeldRowProofs;
+import dev.fencing.java.claims.transactions.proofs.HeldRowProofs;
 import dev.fencing.java.jobs.entities.EntityChanges;
 import dev.fencing.java.jobs.entities.ObjectChange;
 import dev.fencing.java.jobs.entities.OrmAnalysis;

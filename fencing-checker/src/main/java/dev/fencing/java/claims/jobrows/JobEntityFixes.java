@@ -151,9 +151,7 @@ final class JobEntityFixes {
         Optional<Member> ignored = write.ignoredCheck();
         if (ignored.isPresent()) {
             return finding(
-                    message,
-                    "Go on only if " + ignored.get().sourceName() + " has found the job.",
-                    FixKind.OTHER);
+                    message, "Go on only if " + ignored.get().sourceName() + " has found the job.", FixKind.OTHER);
         } else if (facts.isOfWorker(member) && !write.claims() && write.isLoadedByRequest()) {
             return finding(
                     message,

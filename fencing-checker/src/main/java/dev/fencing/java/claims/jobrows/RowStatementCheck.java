@@ -9,7 +9,7 @@ import dev.fencing.finding.Notation;
 import dev.fencing.finding.Rule;
 import dev.fencing.finding.WriteContext;
 import dev.fencing.java.claims.transactions.RowStatement;
-import dev.fencing.java.claims.transactions.goals.ClaimChecksInJava;
+import dev.fencing.java.claims.transactions.proofs.ClaimChecksInJava;
 import dev.fencing.java.flow.models.orm.EntityQueries;
 import dev.fencing.java.flow.models.orm.LockedQueries;
 import dev.fencing.java.flow.queries.DeclaredSql;

@@ -4,7 +4,7 @@ import dev.fencing.finding.Rule;
 import dev.fencing.java.claims.steps.ClaimSteps;
 import dev.fencing.java.claims.steps.KeyNames;
 import dev.fencing.java.flow.locks.LockedValues;
-import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.results.IgnoredResultAnalysis;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.summaries.BodyCalls;
@@ -210,13 +210,13 @@ final class ClaimResultCheck {
         if (claim.uses().isEmpty()) {
             facts.assumeCount(claim.call());
         }
-        ResultAnalysis analysis = ResultAnalysis.of(body.code().get(0), facts);
+        IgnoredResultAnalysis analysis = IgnoredResultAnalysis.of(body.code().get(0), facts);
         boolean repeated = body.syntax()
                         .nodes(Statement.Loop.class)
                         .anyMatch(loop -> loop.span().contains(at))
                 || body.syntax().enclosingClosure(claim.call()).isPresent();
         if (analysis.defects().stream()
-                .anyMatch(defect -> defect.kind() == ResultAnalysis.Kind.IGNORED
+                .anyMatch(defect -> defect.kind() == IgnoredResultAnalysis.Kind.IGNORED
                         && defect.at().equals(at))) {
             return true;
         }

@@ -51,8 +51,8 @@ import java.util.stream.Stream;
  *   <li>No path may return a candidate that is not won.
  * </ol>
  *
- * <p>A test that is not understood goes both ways, so it cannot hide the loser's path. {@code ResultAnalysis} cannot
- * answer this question, because it takes such a test for a correct one.
+ * <p>A test that is not understood goes both ways, so it cannot hide the loser's path. {@code IgnoredResultAnalysis}
+ * cannot answer this question, because it takes such a test for a correct one.
  *
  * <p>Which rows belong to a claim is partly assumed. Keys are matched by their {@link KeyName}, and a statement with a
  * list of keys is taken to get all of a collection that it is passed.

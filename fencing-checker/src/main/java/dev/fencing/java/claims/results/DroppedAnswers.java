@@ -4,7 +4,7 @@ import dev.fencing.finding.Rule;
 import dev.fencing.java.claims.steps.ClaimSteps;
 import dev.fencing.java.flow.locks.Locks;
 import dev.fencing.java.flow.queries.DeclaredSql;
-import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.results.IgnoredResultAnalysis;
 import dev.fencing.java.flow.state.CallSite;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.flow.state.Problem;
@@ -162,8 +162,8 @@ public record DroppedAnswers(
     private boolean isIgnored(Expression call) {
         BodyCalls facts = new BodyCalls(body, summaries, use -> false, (site, at) -> true);
         facts.assumeCount(call);
-        return ResultAnalysis.of(body.code().get(0), facts).defects().stream()
-                .anyMatch(defect -> defect.kind() == ResultAnalysis.Kind.IGNORED
+        return IgnoredResultAnalysis.of(body.code().get(0), facts).defects().stream()
+                .anyMatch(defect -> defect.kind() == IgnoredResultAnalysis.Kind.IGNORED
                         && defect.at().equals(call.span()));
     }
 }

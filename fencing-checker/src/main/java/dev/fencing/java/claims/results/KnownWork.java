@@ -8,7 +8,7 @@ import dev.fencing.java.claims.transactions.model.Effect;
 import dev.fencing.java.claims.transactions.model.TransactionModel;
 import dev.fencing.java.claims.transactions.statements.ExecutedSql;
 import dev.fencing.java.flow.evaluation.ClaimTypes;
-import dev.fencing.java.flow.rejections.FollowingCode;
+import dev.fencing.java.flow.results.FollowingCode;
 import dev.fencing.java.jobs.entities.EntityChanges;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
 import dev.fencing.java.jobs.execution.EffectCalls;

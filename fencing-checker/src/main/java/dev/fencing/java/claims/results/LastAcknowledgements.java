@@ -6,7 +6,7 @@ import dev.fencing.java.claims.steps.ClaimSteps;
 import dev.fencing.java.claims.steps.KeyName;
 import dev.fencing.java.claims.steps.KeyNames;
 import dev.fencing.java.flow.evaluation.EpochFields;
-import dev.fencing.java.flow.rejections.FollowingCode;
+import dev.fencing.java.flow.results.FollowingCode;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.jobs.execution.DeclaredTransactions;
 import dev.fencing.java.jobs.execution.EntryPoints;

@@ -1,5 +1,6 @@
 /**
- * Decides which results of a worker need a test. {@code checks.results} has the general rule, {@code FencedResultIgnored}.
+ * Decides which results of a worker need a test. {@code checks.results} has the general rule,
+ * {@code FencedResultIgnored}.
  *
  * <ul>
  *   <li>{@link LastAcknowledgements}: no test is needed, because nothing depends on the statement.

@@ -1,8 +1,8 @@
 package dev.fencing.java.claims.transactions;
 
-import dev.fencing.java.jobs.spring.ProxyDoubt;
 import dev.fencing.finding.FixKind;
 import dev.fencing.java.budget.Budget;
+import dev.fencing.java.jobs.spring.ProxyDoubt;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.Names;
 import dev.fencing.java.program.resolve.Position;

@@ -66,7 +66,7 @@ public final class EpochFields {
 
     private boolean declaresClaimField(String type) {
         if (module.type(type).isEmpty()
-                && (type.startsWith("java.") || !module.outside().mayHoldEpoch(type))) {
+                && (type.startsWith("java.") || !module.classPath().mayHoldEpoch(type))) {
             return false;
         }
         return module.signature(type)
@@ -148,7 +148,7 @@ public final class EpochFields {
                 || (Names.unboxed(type).equals("int")
                         && module.type(owner).isEmpty()
                         && !owner.startsWith("java.")
-                        && module.outside().mayHoldEpoch(owner));
+                        && module.classPath().mayHoldEpoch(owner));
     }
 
     /** Fields, getters and types can depend on each other in cycles. A cycle alone proves nothing. */

@@ -187,7 +187,7 @@ public record EpochObjects(ProgramIndex module) {
     public Stream<KnownField> fields(String type) {
         return module.withSupertypes(type).stream()
                 .filter(each -> module.type(each).isPresent()
-                        || (!each.startsWith("java.") && module.outside().mayHoldEpoch(each)))
+                        || (!each.startsWith("java.") && module.classPath().mayHoldEpoch(each)))
                 .flatMap(each -> module.signature(each).stream())
                 .flatMap(Known::fields);
     }

@@ -74,7 +74,7 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                     .field(owner, field)
                     .map(source -> value(source, name))
                     .or(() -> body.module()
-                            .outside()
+                            .classPath()
                             .constant(owner, field)
                             .map(text -> constant(owner + "." + field, text, name)));
             if (found.isPresent()) {

@@ -1,4 +1,4 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
 import dev.fencing.java.libraries.Callbacks;
 import dev.fencing.java.syntax.tree.Expression;
@@ -57,7 +57,7 @@ public interface CallFacts {
     boolean isInOwnExecution(Span part, Span code);
 
     /** Analyses a callee with source code, assuming that the callback passed at {@code index} throws. */
-    Optional<ResultAnalysis> withFailingCallback(Expression call, int index, Set<String> thrown);
+    Optional<IgnoredResultAnalysis> withFailingCallback(Expression call, int index, Set<String> thrown);
 
     /** Whether the body returns a function that has no result, such as a {@code Runnable}. */
     boolean returnsVoidFunction();

@@ -1,8 +1,8 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
 import dev.fencing.java.flow.models.async.AsyncOperators;
-import dev.fencing.java.flow.rejections.Rejection.Phase;
-import dev.fencing.java.flow.rejections.RejectionFact.Dependence;
+import dev.fencing.java.flow.results.Rejection.Phase;
+import dev.fencing.java.flow.results.RejectionFact.Dependence;
 import dev.fencing.java.libraries.CallbackUse;
 import dev.fencing.java.libraries.Callbacks;
 import dev.fencing.java.libraries.Callbacks.Flow;

@@ -1,4 +1,4 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
 import dev.fencing.java.libraries.EmptyRows;
 import dev.fencing.java.program.resolve.Names;

@@ -1,7 +1,7 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
-import dev.fencing.java.flow.rejections.Rejection.Phase;
-import dev.fencing.java.flow.rejections.RejectionFact.Dependence;
+import dev.fencing.java.flow.results.Rejection.Phase;
+import dev.fencing.java.flow.results.RejectionFact.Dependence;
 import dev.fencing.java.libraries.Callbacks;
 import dev.fencing.java.syntax.cfg.ControlFlowGraph;
 import dev.fencing.java.syntax.tree.Expression;

@@ -1,4 +1,4 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
 import dev.fencing.java.budget.Budget;
 import dev.fencing.java.syntax.cfg.ControlFlowGraph;

@@ -1,7 +1,7 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
 import dev.fencing.java.flow.models.async.AsyncOperators;
-import dev.fencing.java.flow.rejections.Rejection.Phase;
+import dev.fencing.java.flow.results.Rejection.Phase;
 import dev.fencing.java.libraries.Callbacks;
 import dev.fencing.java.libraries.KotlinLibrary;
 import dev.fencing.java.program.resolve.Names;
@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Assumes for each write of a body in turn that it is rejected, and collects the defects and the body's summary. */
-public final class ResultAnalysis {
+public final class IgnoredResultAnalysis {
 
     /** How a rejection is mishandled. */
     public enum Kind {
@@ -79,18 +79,18 @@ public final class ResultAnalysis {
     private boolean continuesAfterGeneralCatch;
     private RejectionSummary summary = RejectionSummary.NONE;
 
-    private ResultAnalysis(Statement body, CallFacts calls) {
+    private IgnoredResultAnalysis(Statement body, CallFacts calls) {
         this.body = body;
         this.calls = calls;
     }
 
-    public static ResultAnalysis of(Statement body, CallFacts calls) {
+    public static IgnoredResultAnalysis of(Statement body, CallFacts calls) {
         return of(body, calls, DeletedRows.NONE);
     }
 
     /** The same, but lets the body go on once it has found that a row is missing. */
-    public static ResultAnalysis of(Statement body, CallFacts calls, DeletedRows deletedRows) {
-        ResultAnalysis analysis = new ResultAnalysis(body, calls);
+    public static IgnoredResultAnalysis of(Statement body, CallFacts calls, DeletedRows deletedRows) {
+        IgnoredResultAnalysis analysis = new IgnoredResultAnalysis(body, calls);
         Set<Span> writes = Trees.find(body, Expression.class)
                 .filter(call -> calls.summary(call).result().isPresent())
                 .map(Expression::span)
@@ -126,7 +126,7 @@ public final class ResultAnalysis {
     /** Summarises what a body does when a parameter holds the result of a rejected write. */
     public static ParameterSummary ofParameter(
             Statement body, CallFacts calls, List<String> names, int index, RejectionFact value) {
-        Rejection rejection = new ResultAnalysis(body, calls).rejectionAt(new Span(-1, -1));
+        Rejection rejection = new IgnoredResultAnalysis(body, calls).rejectionAt(new Span(-1, -1));
         // The other arguments are unknown here, and may be counts too.
         rejection.related = new Taint(body, Set.copyOf(names), Set.of())::reaches;
         RejectionFlow flow = new RejectionFlow(rejection, ControlFlowGraph.of(body), false);

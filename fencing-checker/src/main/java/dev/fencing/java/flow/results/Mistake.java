@@ -1,4 +1,4 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
 /** Why the result of a write counts as untested. Earlier constants explain more. */
 public enum Mistake {

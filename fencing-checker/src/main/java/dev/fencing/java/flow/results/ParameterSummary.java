@@ -1,4 +1,4 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
 /**
  * What a method does with the result of a rejected write that is passed to it.

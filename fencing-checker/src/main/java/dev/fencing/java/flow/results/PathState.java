@@ -1,6 +1,6 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
-import dev.fencing.java.flow.rejections.Rejection.Phase;
+import dev.fencing.java.flow.results.Rejection.Phase;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Trees;
 import java.util.HashMap;

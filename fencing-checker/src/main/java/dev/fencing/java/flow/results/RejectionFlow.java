@@ -1,8 +1,8 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
 import dev.fencing.java.budget.Budget;
-import dev.fencing.java.flow.rejections.Rejection.Phase;
-import dev.fencing.java.flow.rejections.RejectionFact.Dependence;
+import dev.fencing.java.flow.results.Rejection.Phase;
+import dev.fencing.java.flow.results.RejectionFact.Dependence;
 import dev.fencing.java.program.resolve.Names;
 import dev.fencing.java.syntax.cfg.ControlFlowGraph;
 import dev.fencing.java.syntax.cfg.DataflowAnalysis;

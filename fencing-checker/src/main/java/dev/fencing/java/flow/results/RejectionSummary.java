@@ -1,4 +1,4 @@
-package dev.fencing.java.flow.rejections;
+package dev.fencing.java.flow.results;
 
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,4 @@
-/**
- * Finds the counters from which epochs come.
- */
+/** Finds the counters from which epochs come. */
 @NullMarked
 package dev.fencing.java.jobs.counters;
 

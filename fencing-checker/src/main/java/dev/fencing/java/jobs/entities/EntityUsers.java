@@ -106,7 +106,7 @@ record EntityUsers(CallGraph graph, FencedEntities entities, EntityChanges chang
     private Stream<Member> copying() {
         ProgramIndex module = graph.module();
         Set<String> names = ManagedEntities.copiers().stream()
-                .filter(method -> module.outside().exists(Names.parent(method))
+                .filter(method -> module.classPath().exists(Names.parent(method))
                         || !module.mentions()
                                 .filesWith(Names.simple(Names.parent(method)))
                                 .isEmpty())

@@ -173,8 +173,8 @@ public final class EntryPoints {
     }
 
     private boolean mayDeclare(String type, Method method) {
-        return module.outside().exists(type)
-                ? !module.outside()
+        return module.classPath().exists(type)
+                ? !module.classPath()
                         .methods(type, method.name(), method.parameters().size())
                         .isEmpty()
                 : !Set.of("Object", "Record", "Enum", "Serializable").contains(Names.simple(type));

@@ -130,7 +130,7 @@ public record SecondCallers(CallGraph graph) {
                 return inJdk.stream();
             }
             int count = member.method().parameters().size();
-            return module.outside().methods(type, name, count).stream().map(module.methods()::parameters);
+            return module.classPath().methods(type, name, count).stream().map(module.methods()::parameters);
         });
     }
 

@@ -21,7 +21,7 @@ public final class SpringPresence {
         this.module = module;
         this.isOtherApplication =
                 module.files().stream().noneMatch(file -> SourceText.contains(file, Frameworks.SPRING))
-                        && !module.outside().exists(Frameworks.SPRING_AOP)
+                        && !module.classPath().exists(Frameworks.SPRING_AOP)
                         && (usesOtherContainer() || hasMainMethod());
     }
 

@@ -74,7 +74,9 @@ public final class CodeSummaryBuilder {
 
     /** Returns the name by which baselines know a member. That of a Kotlin function includes the compiler's hash. */
     public static String name(Member member) {
-        return member.in().file().isKotlin() ? member.fullName().replace(KotlinLibrary.MANGLED, "_") : member.fullName();
+        return member.in().file().isKotlin()
+                ? member.fullName().replace(KotlinLibrary.MANGLED, "_")
+                : member.fullName();
     }
 
     /** Adds the summary of the code at a finding. */

@@ -6,7 +6,6 @@ import dev.fencing.java.jobs.execution.EntryPoints;
 import dev.fencing.java.jobs.execution.MemberRoles;
 import dev.fencing.java.jobs.execution.Start;
 import dev.fencing.java.jobs.paths.Reach.Cover;
-import dev.fencing.java.jobs.paths.Reach.Verdict;
 import dev.fencing.java.program.resolve.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -105,7 +104,7 @@ public final class FindingPlacement {
     private void toGenericHelpers(List<ReportedPath> all) {
         move(
                 all,
-                route -> route.first().reach().open().isPresent() && route.verdict() == Verdict.REJECTED,
+                route -> route.first().reach().open().isPresent() && route.verdict() == PathVerdict.REJECTED,
                 (step, call) -> call.reach().open().isPresent() && hasSource(call),
                 found -> count(found, route -> route.first().member()) > MANY_METHODS ? found : List.of());
     }
@@ -201,9 +200,8 @@ public final class FindingPlacement {
         try {
             return paths.steps(member).stream()
                     .flatMap(step -> paths.start(step).stream()
-                            .map(start ->
-                                    new ReportedPath(step, start, step.reach().from(start), false)))
-                    .filter(route -> route.verdict() != Verdict.ACCEPTED && !paths.isAllowed(route))
+                            .map(start -> new ReportedPath(step, start, PathVerdict.of(step.reach(), start), false)))
+                    .filter(route -> route.verdict() != PathVerdict.ACCEPTED && !paths.isAllowed(route))
                     .toList()
                     .stream();
         } catch (RuntimeException | StackOverflowError e) {
@@ -215,7 +213,7 @@ public final class FindingPlacement {
     /** Whether a route has a remedy of its own, and is moved only in the company of many others. */
     private boolean isOneOfMany(ReportedPath route) {
         return !route.first().reach().table().hasEpochColumn()
-                && (route.lacksLease() || (route.start() == Start.UNKNOWN && route.verdict() == Verdict.UNKNOWN));
+                && (route.lacksLease() || (route.start() == Start.UNKNOWN && route.verdict() == PathVerdict.UNKNOWN));
     }
 
     /** A path stays where it begins if something is wrong there: a job, or a writer, has left its thread. */

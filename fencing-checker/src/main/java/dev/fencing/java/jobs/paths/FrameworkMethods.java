@@ -52,7 +52,7 @@ final class FrameworkMethods {
         this.subjects = subjects;
         this.signs = signs;
         this.databases = DatabaseTypes.of(module);
-        this.hasClassPath = module.outside().exists(Names.OBJECT);
+        this.hasClassPath = module.classPath().exists(Names.OBJECT);
     }
 
     /** Returns the names that such methods may have. */

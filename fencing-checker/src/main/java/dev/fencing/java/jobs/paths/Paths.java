@@ -13,7 +13,6 @@ import dev.fencing.java.jobs.execution.Placements.Placement;
 import dev.fencing.java.jobs.execution.SecondCallers;
 import dev.fencing.java.jobs.execution.Start;
 import dev.fencing.java.jobs.paths.Reach.Cover;
-import dev.fencing.java.jobs.paths.Reach.Verdict;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
@@ -170,7 +169,9 @@ public final class Paths {
     /** Whether the member in which a route begins answers for it, with an allowance or by suppressing its finding. */
     boolean isAllowed(ReportedPath route) {
         PathStep step = route.first();
-        return Stream.of(Rule.UnfencedWrite, route.verdict() == Verdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule())
+        return Stream.of(
+                        Rule.UnfencedWrite,
+                        route.verdict() == PathVerdict.UNKNOWN ? Rule.UnknownEntryPoint : step.rule())
                 .anyMatch(rule -> allows.test(step.member(), step.reach().table(), rule));
     }
 
@@ -237,10 +238,10 @@ public final class Paths {
 
     private boolean endsAtEntry(Member member, Reach reach) {
         if (!contexts.isChecked(member)) {
-            return EntryPoints.of(graph).isJob(member) && reach.from(Start.JOB) == Verdict.ACCEPTED;
+            return EntryPoints.of(graph).isJob(member) && PathVerdict.of(reach, Start.JOB) == PathVerdict.ACCEPTED;
         }
         return entry(member, reach)
-                .filter(start -> start == Start.JOB || reach.from(start) == Verdict.REJECTED)
+                .filter(start -> start == Start.JOB || PathVerdict.of(reach, start) == PathVerdict.REJECTED)
                 .isPresent();
     }
 
@@ -508,7 +509,8 @@ public final class Paths {
         return entries.stream().anyMatch(isProved)
                 && entries.stream()
                         .filter(isProved.negate())
-                        .allMatch(step -> step.reach().from(start(step).orElseThrow()) == Verdict.ACCEPTED);
+                        .allMatch(step ->
+                                PathVerdict.of(step.reach(), start(step).orElseThrow()) == PathVerdict.ACCEPTED);
     }
 
     ClaimChecks checks() {

@@ -1,6 +1,5 @@
 package dev.fencing.java.jobs.paths;
 
-import dev.fencing.java.jobs.execution.Start;
 import dev.fencing.sql.tables.FencedTable;
 import java.util.Optional;
 
@@ -47,43 +46,6 @@ public record Reach(
         /** That depends on code that javac does not see. */
         UNSEEN,
         PROVED
-    }
-
-    /** The result for one path. */
-    public enum Verdict {
-        ACCEPTED,
-        /** Acceptable unless the entry point is a job, which is not known. */
-        UNKNOWN,
-        REJECTED
-    }
-
-    /** Returns the rule: the verdict for a path that reaches this write from a start. */
-    public Verdict from(Start start) {
-        Verdict verdict = check == Check.PROVED ? Verdict.ACCEPTED : withoutCheck(start);
-        return check == Check.UNSEEN && verdict == Verdict.REJECTED ? Verdict.UNKNOWN : verdict;
-    }
-
-    private Verdict withoutCheck(Start start) {
-        if (cover == Cover.BACKGROUND
-                && start != Start.CLAIMED
-                && start != Start.UNPROXIED
-                && start != Start.UNFENCED) {
-            return Verdict.ACCEPTED;
-        }
-        // A non-job writer ignores the epoch, so a job must not use one for a table that has an epoch column.
-        boolean fenced = onJobConnection && !(isCovered() && table.hasEpochColumn());
-        return switch (start) {
-            case JOB -> acceptedIf(fenced);
-            // The transaction that is passed in may be one that Spring does not manage, and that a template ignores.
-            case ASSUMED -> acceptedIf(fenced && managed);
-            case HANDLER -> acceptedIf(staysWithCaller());
-            case NON_JOB, REQUEST, EVENT -> acceptedIf(isCovered());
-            case SHUTDOWN -> acceptedIf(isCovered() && table.hasEpochColumn());
-            case UNKNOWN -> isCovered() && !table.hasEpochColumn() ? Verdict.UNKNOWN : acceptedIf(isCovered());
-            case POSSIBLE -> Verdict.UNKNOWN;
-            case UNCALLED -> fenced && !table.hasEpochColumn() ? Verdict.UNKNOWN : Verdict.REJECTED;
-            case SCHEDULED, LISTENER, STEP, LOOP, CLAIMED, UNPROXIED, ESCAPED, UNFENCED -> Verdict.REJECTED;
-        };
     }
 
     public boolean isCovered() {
@@ -169,9 +131,5 @@ public record Reach(
     Reach with(Cover other) {
         boolean covers = other == Cover.DECLARED || other == Cover.BACKGROUND;
         return new Reach(table, other, byOwnObject && covers, onJobConnection, managed, open, receiver, check);
-    }
-
-    private static Verdict acceptedIf(boolean accepted) {
-        return accepted ? Verdict.ACCEPTED : Verdict.REJECTED;
     }
 }

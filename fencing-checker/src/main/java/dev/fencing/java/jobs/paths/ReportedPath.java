@@ -1,7 +1,6 @@
 package dev.fencing.java.jobs.paths;
 
 import dev.fencing.java.jobs.execution.Start;
-import dev.fencing.java.jobs.paths.Reach.Verdict;
 import java.util.List;
 
 /**
@@ -9,10 +8,10 @@ import java.util.List;
  *
  * @param foreign whether it begins in another module, and enters this one at its first step
  */
-public record ReportedPath(Start start, Verdict verdict, boolean foreign, List<PathStep> steps) {
+public record ReportedPath(Start start, PathVerdict verdict, boolean foreign, List<PathStep> steps) {
 
     /** Creates a route that is reported where it begins. */
-    public ReportedPath(PathStep step, Start start, Verdict verdict, boolean foreign) {
+    public ReportedPath(PathStep step, Start start, PathVerdict verdict, boolean foreign) {
         this(start, verdict, foreign, List.of(step));
     }
 

@@ -81,7 +81,7 @@ public final class UnexplainedCalls {
         this.subjects = new CallSubjects(orm);
         this.exposed = new ExposedCalls(orm);
         this.databases = DatabaseTypes.of(module);
-        this.hasClassPath = module.outside().exists(Names.OBJECT);
+        this.hasClassPath = module.classPath().exists(Names.OBJECT);
         this.rows = Stream.concat(
                         Entities.of(module).all().stream().map(Entity::in),
                         module.allTypes()

@@ -84,10 +84,8 @@ final class ProxyReader {
         boolean isJdbiTransaction = isJdbiTransaction();
         boolean isAsynchronous = leavesThread() || advice.stream().anyMatch(Aspects.Advice::detaches);
         boolean isInterceptedOutside = isInterceptedInside || mayBeInterceptedByLibrary();
-        Optional<ProxyDoubt> doubt = boundary.doubt()
-                .or(() -> advice.stream()
-                        .findFirst()
-                        .map(each -> new ProxyDoubt.Advised(each.in())));
+        Optional<ProxyDoubt> doubt =
+                boundary.doubt().or(() -> advice.stream().findFirst().map(each -> new ProxyDoubt.Advised(each.in())));
         return new ProxyAdvice(
                 boundary.rules(), isJdbiTransaction, isAsynchronous, isInterceptedOutside, isInterceptedInside, doubt);
     }
@@ -189,11 +187,11 @@ final class ProxyReader {
     }
 
     private boolean isSpring5() {
-        if (module.outside().exists(SpringTransactions.OF_SPRING_5)) {
+        if (module.classPath().exists(SpringTransactions.OF_SPRING_5)) {
             return true;
         }
         // Without Spring on the class path, the version of JPA in the sources decides.
-        return !module.outside().exists(ThreadTransactions.STEREOTYPE)
+        return !module.classPath().exists(ThreadTransactions.STEREOTYPE)
                 && module.files().stream()
                         .anyMatch(file -> SourceText.contains(file, SpringTransactions.OLD_PERSISTENCE));
     }

@@ -1,11 +1,11 @@
 package dev.fencing.java.jobs.summaries;
 
 import dev.fencing.java.flow.models.async.AsyncOperators;
-import dev.fencing.java.flow.rejections.CallFacts;
-import dev.fencing.java.flow.rejections.ParameterSummary;
-import dev.fencing.java.flow.rejections.RejectionFact;
-import dev.fencing.java.flow.rejections.RejectionSummary;
-import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.results.CallFacts;
+import dev.fencing.java.flow.results.IgnoredResultAnalysis;
+import dev.fencing.java.flow.results.ParameterSummary;
+import dev.fencing.java.flow.results.RejectionFact;
+import dev.fencing.java.flow.results.RejectionSummary;
 import dev.fencing.java.flow.state.CallSite;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.flow.state.Permissions;
@@ -48,7 +48,7 @@ public final class BodyCalls implements CallFacts {
     private final Predicate<SqlUse> countMatters;
     private final BiPredicate<CallSite, Span> exempt;
     private final IdentityHashMap<Expression, RejectionSummary> known = new IdentityHashMap<>();
-    private final List<ResultAnalysis.Defect> inCallees = new ArrayList<>();
+    private final List<IgnoredResultAnalysis.Defect> inCallees = new ArrayList<>();
     private boolean assumesFailure;
 
     /** {@code exempt} selects the calls whose result reveals nothing, because another fence covers them. */
@@ -75,7 +75,7 @@ public final class BodyCalls implements CallFacts {
     }
 
     /** Returns the defects in callees that execute SQL on behalf of this body. */
-    public List<ResultAnalysis.Defect> defectsInCallees() {
+    public List<IgnoredResultAnalysis.Defect> defectsInCallees() {
         return inCallees;
     }
 
@@ -124,7 +124,8 @@ public final class BodyCalls implements CallFacts {
         MethodState inlined = body.inlined().get(call);
         if (inlined != null && executes(inlined)) {
             BodyCalls nested = new BodyCalls(inlined, summaries, countMatters, exempt);
-            ResultAnalysis analysis = ResultAnalysis.of(inlined.code().get(0), nested);
+            IgnoredResultAnalysis analysis =
+                    IgnoredResultAnalysis.of(inlined.code().get(0), nested);
             analysis.defects().forEach(each -> inCallees.add(each.movedTo(inlined.seen(each.at()))));
             inCallees.addAll(nested.inCallees);
             return analysis.summary();
@@ -298,7 +299,7 @@ public final class BodyCalls implements CallFacts {
     }
 
     @Override
-    public Optional<ResultAnalysis> withFailingCallback(Expression call, int index, Set<String> thrown) {
+    public Optional<IgnoredResultAnalysis> withFailingCallback(Expression call, int index, Set<String> thrown) {
         return site(call)
                 .callee()
                 .filter(callee -> index < callee.parameters() && !assumesFailure)
@@ -315,7 +316,7 @@ public final class BodyCalls implements CallFacts {
                             facts.known.put(each, RejectionSummary.throwing(thrown));
                         }
                     }
-                    return ResultAnalysis.of(callee.code().get(0), facts);
+                    return IgnoredResultAnalysis.of(callee.code().get(0), facts);
                 });
     }
 

@@ -1,7 +1,7 @@
 package dev.fencing.java.jobs.summaries;
 
 import dev.fencing.java.budget.Worklist;
-import dev.fencing.java.flow.rejections.RejectionFact;
+import dev.fencing.java.flow.results.RejectionFact;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.EpochTypes;

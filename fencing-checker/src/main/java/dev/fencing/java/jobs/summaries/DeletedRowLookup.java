@@ -1,7 +1,7 @@
 package dev.fencing.java.jobs.summaries;
 
 import dev.fencing.java.budget.Budget;
-import dev.fencing.java.flow.rejections.DeletedRows;
+import dev.fencing.java.flow.results.DeletedRows;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.libraries.EmptyRows;
 import dev.fencing.java.program.calls.CallGraph;

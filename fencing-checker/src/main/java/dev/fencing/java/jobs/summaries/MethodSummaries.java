@@ -6,12 +6,12 @@ import dev.fencing.java.flow.evaluation.EpochFields;
 import dev.fencing.java.flow.evaluation.EvaluatedBody;
 import dev.fencing.java.flow.locks.Locks;
 import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
-import dev.fencing.java.flow.rejections.CallFacts;
-import dev.fencing.java.flow.rejections.DeletedRows;
-import dev.fencing.java.flow.rejections.ParameterSummary;
-import dev.fencing.java.flow.rejections.RejectionFact;
-import dev.fencing.java.flow.rejections.RejectionSummary;
-import dev.fencing.java.flow.rejections.ResultAnalysis;
+import dev.fencing.java.flow.results.CallFacts;
+import dev.fencing.java.flow.results.DeletedRows;
+import dev.fencing.java.flow.results.IgnoredResultAnalysis;
+import dev.fencing.java.flow.results.ParameterSummary;
+import dev.fencing.java.flow.results.RejectionFact;
+import dev.fencing.java.flow.results.RejectionSummary;
 import dev.fencing.java.flow.state.CallSite;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.libraries.Callbacks;
@@ -154,7 +154,8 @@ public final class MethodSummaries {
         if (body == null) {
             return withoutBody(callee, receiver, declared);
         }
-        RejectionSummary derived = ResultAnalysis.of(body.code().get(0), facts(body, receiver), deletedRowsIn(body))
+        RejectionSummary derived = IgnoredResultAnalysis.of(
+                        body.code().get(0), facts(body, receiver), deletedRowsIn(body))
                 .summary();
         boolean unseen = callee.isFencedWrite()
                 && derived.equals(RejectionSummary.NONE)
@@ -291,7 +292,7 @@ public final class MethodSummaries {
 
     private ParameterSummary follow(Argument key) {
         MethodState body = body(key.callee()).orElseThrow();
-        return ResultAnalysis.ofParameter(
+        return IgnoredResultAnalysis.ofParameter(
                 body.code().get(0), facts(body), parameterNames(body), key.index(), key.value());
     }
 

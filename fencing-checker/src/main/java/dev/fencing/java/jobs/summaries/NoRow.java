@@ -1,6 +1,6 @@
 package dev.fencing.java.jobs.summaries;
 
-import dev.fencing.java.flow.rejections.RejectionFact;
+import dev.fencing.java.flow.results.RejectionFact;
 import dev.fencing.java.libraries.Containers;
 import dev.fencing.java.libraries.EmptyRows;
 import dev.fencing.java.libraries.Operation;

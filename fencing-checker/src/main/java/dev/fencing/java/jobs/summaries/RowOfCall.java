@@ -1,7 +1,7 @@
 package dev.fencing.java.jobs.summaries;
 
 import dev.fencing.java.flow.models.mybatis.MapperScripts;
-import dev.fencing.java.flow.rejections.CallFacts;
+import dev.fencing.java.flow.results.CallFacts;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.libraries.Containers;
 import dev.fencing.java.libraries.DerivedQuery;

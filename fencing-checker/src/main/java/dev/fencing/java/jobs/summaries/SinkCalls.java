@@ -61,11 +61,11 @@ final class SinkCalls {
                         owner,
                         type -> !type.startsWith("java.")
                                 && module.type(type).isEmpty()
-                                && module.outside().signature(type).isPresent());
+                                && module.classPath().signature(type).isPresent());
     }
 
     private boolean matchesAnyOwner(String method) {
-        return wrapsEntityWrite(method) || module.outside().mayUseFencing(method);
+        return wrapsEntityWrite(method) || module.classPath().mayUseFencing(method);
     }
 
     private boolean wrapsEntityWrite(String method) {
@@ -89,7 +89,7 @@ final class SinkCalls {
                     return true;
                 }
             } else if (!type.startsWith("java.")) {
-                for (Callee callee : module.outside().methods(type, method, arguments)) {
+                for (Callee callee : module.classPath().methods(type, method, arguments)) {
                     if (callee.answers()
                             || callee.signals()
                             || !callee.texts().isEmpty()

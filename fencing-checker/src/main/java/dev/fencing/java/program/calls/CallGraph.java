@@ -150,7 +150,7 @@ public final class CallGraph {
                                 .flatMap(in -> (module.type(type).isPresent()
                                                 ? module.methods().of(in, name).stream()
                                                         .filter(method -> !isGenerated(new Member(in, method)))
-                                                : module.outside().code(type, name).stream())
+                                                : module.classPath().code(type, name).stream())
                                         .map(method -> new Member(in, method)))
                                 .toList());
     }

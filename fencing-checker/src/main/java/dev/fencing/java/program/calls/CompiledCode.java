@@ -33,14 +33,14 @@ public final class CompiledCode {
 
     /** Returns the compiled classes that extend a type and share its root package. */
     public List<String> subtypes(String type, String beside) {
-        return module.outside().subtypes(type, CallGraph.root(beside));
+        return module.classPath().subtypes(type, CallGraph.root(beside));
     }
 
     /** Returns the methods that may use a method or field of a type, on that type or on one above or below it. */
     public Stream<Member> users(String type, String name) {
         return members(Stream.concat(roots.stream(), Stream.of(CallGraph.root(type)))
                 .distinct()
-                .flatMap(root -> module.outside().classesBelow(root).stream())
+                .flatMap(root -> module.classPath().classesBelow(root).stream())
                 .flatMap(each -> each
                         .users(
                                 name,
@@ -117,7 +117,7 @@ public final class CompiledCode {
     public List<Member> callersOfOtherRoots() {
         if (callersOfOtherRoots == null) {
             Stream<Member> inSources = CallIndex.of(module)
-                    .callingInto(this::extendsOtherRoot, module.outside()::mayUseFencing)
+                    .callingInto(this::extendsOtherRoot, module.classPath()::mayUseFencing)
                     .filter(member -> !CallGraph.isGenerated(member));
             callersOfOtherRoots = Stream.concat(
                             inSources,
@@ -158,7 +158,7 @@ public final class CompiledCode {
     }
 
     private Stream<CompiledPackage> packages() {
-        return roots.stream().flatMap(root -> module.outside().classesBelow(root).stream());
+        return roots.stream().flatMap(root -> module.classPath().classesBelow(root).stream());
     }
 
     /** A class that has source may have a stale class file. */

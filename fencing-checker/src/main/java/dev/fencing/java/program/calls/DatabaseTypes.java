@@ -69,7 +69,7 @@ public final class DatabaseTypes {
      * supertypes.
      */
     private Set<String> usersBelow(String name) {
-        var below = module.outside().classesBelow(name);
+        var below = module.classPath().classesBelow(name);
         Set<String> found = new HashSet<>();
         for (Deque<String> pending = new ArrayDeque<>(Conventions.DATABASE_APIS); !pending.isEmpty(); ) {
             String used = pending.pop().replace('.', '/');
@@ -132,7 +132,7 @@ public final class DatabaseTypes {
     private boolean isBesideUser(String type) {
         Set<String> using = packages.computeIfAbsent(
                 packageOf(type),
-                name -> module.outside().classesBelow(name).stream()
+                name -> module.classPath().classesBelow(name).stream()
                         .flatMap(classes -> Conventions.DATABASE_APIS.stream()
                                 .flatMap(api -> classes.naming(api.replace('.', '/')).stream()))
                         .map(DatabaseTypes::packageOf)

@@ -87,8 +87,8 @@ public final class Entities {
                     .filter(each -> !each.isStatic() && !each.onDemand())
                     .forEach(each -> found.of(each.name()));
         }
-        module.outside().entities().forEach(found::of);
-        if (module.outside().exists(Names.OBJECT)) {
+        module.classPath().entities().forEach(found::of);
+        if (module.classPath().exists(Names.OBJECT)) {
             Set<String> libraries = Libraries.ALL.packages();
             module.files().forEach(file -> found.addImportedOnDemand(file, libraries));
         }

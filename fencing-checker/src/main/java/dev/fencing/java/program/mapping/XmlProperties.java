@@ -72,7 +72,7 @@ final class XmlProperties {
                 .filter(method -> Names.property(method.name()).equalsIgnoreCase(property) && !method.isVoid())
                 .flatMap(method -> module.type(type).isPresent()
                         ? Stream.of(method)
-                        : module.outside().code(type, method.name()).stream())
+                        : module.classPath().code(type, method.name()).stream())
                 .filter(method -> method.body().isPresent());
     }
 }

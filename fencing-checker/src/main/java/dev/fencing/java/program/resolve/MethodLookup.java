@@ -200,7 +200,7 @@ public final class MethodLookup {
     private List<Callee> in(String type, String name, int arguments) {
         Optional<Known> declaring = module.type(type);
         if (declaring.isEmpty()) {
-            return module.outside().methods(type, name, arguments);
+            return module.classPath().methods(type, name, arguments);
         }
         List<Callee> found = new ArrayList<>();
         of(declaring.get(), name).stream()

@@ -62,24 +62,24 @@ public final class Names {
     private final List<SourceFile.Import> staticImports = new ArrayList<>();
     private final List<SourceFile.Import> onDemand = new ArrayList<>();
     private final Map<String, String> imported = new HashMap<>();
-    private final ClasspathLookup outside;
+    private final ClasspathLookup classPath;
     private final BiFunction<String, String, Optional<String>> inherited;
     private final Map<String, List<String>> owners = new HashMap<>();
     /** The resolved names, by the enclosing type and then by the name as written. */
     private final Map<String, Map<String, String>> found = new HashMap<>();
 
-    Names(SourceFile file, SourceTypes known, ClasspathLookup outside) {
-        this(file, known, outside, (within, name) -> Optional.empty());
+    Names(SourceFile file, SourceTypes known, ClasspathLookup classPath) {
+        this(file, known, classPath, (within, name) -> Optional.empty());
     }
 
     /** {@code inherited} finds the member type of a name that a class, or one around it, inherits. */
     Names(
             SourceFile file,
             SourceTypes known,
-            ClasspathLookup outside,
+            ClasspathLookup classPath,
             BiFunction<String, String, Optional<String>> inherited) {
         this.inherited = inherited;
-        this.outside = outside;
+        this.classPath = classPath;
         this.file = file;
         this.known = known;
         for (SourceFile.Import each : file.imports()) {
@@ -194,7 +194,7 @@ public final class Names {
                 || (!name.isEmpty()
                         && Character.isUpperCase(name.charAt(0))
                         && !JAVA_LANG.contains(name)
-                        && outside.exists(qualified));
+                        && classPath.exists(qualified));
     }
 
     private static boolean isOurs(String qualified) {

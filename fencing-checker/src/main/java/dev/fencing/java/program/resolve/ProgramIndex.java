@@ -99,7 +99,7 @@ public final class ProgramIndex {
     private final SqlParser sql;
     private final Map<Class<?>, Map<String, Object>> shared = new HashMap<>();
     private final List<SourceFile> files;
-    private final ClasspathLookup outside;
+    private final ClasspathLookup classPath;
     private final Map<String, Known> types = new HashMap<>();
     private final Map<String, MappedClass> mapped = new HashMap<>();
     private final Map<String, Optional<Known>> mappedTypes = new HashMap<>();
@@ -121,18 +121,18 @@ public final class ProgramIndex {
 
     public ProgramIndex(
             List<SourceFile> files,
-            ClasspathLookup outside,
+            ClasspathLookup classPath,
             List<MappedClass> mapped,
             SqlParser sql,
             ModuleGraph modules,
             Constants constants) {
-        this(files, new NameIndex(List.copyOf(files)), outside, mapped, sql, modules, constants);
+        this(files, new NameIndex(List.copyOf(files)), classPath, mapped, sql, modules, constants);
     }
 
     private ProgramIndex(
             List<SourceFile> files,
             NameIndex mentions,
-            ClasspathLookup outside,
+            ClasspathLookup classPath,
             List<MappedClass> mapped,
             SqlParser sql,
             ModuleGraph modules,
@@ -143,25 +143,25 @@ public final class ProgramIndex {
         this.files = List.copyOf(files);
         this.mentions = mentions;
         mapped.forEach(each -> this.mapped.putIfAbsent(each.type(), each));
-        this.outside = outside;
+        this.classPath = classPath;
         for (SourceFile file : files) {
             Known.in(file).forEach(known -> types.putIfAbsent(known.type().qualifiedName(), known));
         }
         this.sourceTypes = new SourceTypes(types.keySet());
         for (SourceFile file : files) {
-            names.put(file.path(), new Names(file, sourceTypes, outside, this::inheritedType));
+            names.put(file.path(), new Names(file, sourceTypes, classPath, this::inheritedType));
         }
 
         types.values().forEach(each -> each.type().types().forEach(inner -> memberTypes.add(inner.name())));
         types.values().forEach(each -> simpleNames.add(each.type().name()));
-        compiledClaims = outside.hasClaimStatements();
+        compiledClaims = classPath.hasClaimStatements();
         withClaims =
                 types.values().stream().filter(this::claimsIn).map(Known::file).toList();
     }
 
     /** Returns an index of the same files, which shares only the index of their syntax with this one. */
     public ProgramIndex fresh() {
-        return new ProgramIndex(files, mentions, outside, List.copyOf(mapped.values()), sql, modules, constants);
+        return new ProgramIndex(files, mentions, classPath, List.copyOf(mapped.values()), sql, modules, constants);
     }
 
     /** Returns the entry of a class in a mapping file. */
@@ -252,16 +252,16 @@ public final class ProgramIndex {
         return methods;
     }
 
-    public ClasspathLookup outside() {
-        return outside;
+    public ClasspathLookup classPath() {
+        return classPath;
     }
 
     public Names names(SourceFile file) {
         // All compiled classes have the empty path, and no imports.
         Names known = file.path().isEmpty() && file.text().isEmpty()
-                ? names.computeIfAbsent("", key -> new Names(file, sourceTypes, outside))
+                ? names.computeIfAbsent("", key -> new Names(file, sourceTypes, classPath))
                 : names.get(file.path());
-        return known != null ? known : new Names(file, sourceTypes, outside);
+        return known != null ? known : new Names(file, sourceTypes, classPath);
     }
 
     /** Whether a simple name is capitalised, or is that of a type among the sources. */
@@ -279,7 +279,7 @@ public final class ProgramIndex {
         return here.isPresent() || qualified.startsWith("java.")
                 ? here
                 : mappedTypes.computeIfAbsent(
-                        qualified, name -> outside.mapped(name).map(ProgramIndex::withoutSource));
+                        qualified, name -> classPath.mapped(name).map(ProgramIndex::withoutSource));
     }
 
     /** A type among the sources, or else the signature of one on the class path that is not part of the JDK. */
@@ -288,7 +288,7 @@ public final class ProgramIndex {
         return here.isPresent() || qualified.startsWith("java.")
                 ? here
                 : signatures.computeIfAbsent(
-                        qualified, name -> outside.signature(name).map(ProgramIndex::withoutSource));
+                        qualified, name -> classPath.signature(name).map(ProgramIndex::withoutSource));
     }
 
     private static Known withoutSource(TypeDeclaration type) {
@@ -323,7 +323,7 @@ public final class ProgramIndex {
 
     /** Whether a class is in the sources or on the class path. */
     public boolean exists(String qualified) {
-        return type(qualified).isPresent() || outside.exists(qualified);
+        return type(qualified).isPresent() || classPath.exists(qualified);
     }
 
     private List<String> line(String qualified) {
@@ -340,7 +340,7 @@ public final class ProgramIndex {
                     rest.add(names(known.get().file()).qualified(written.name(), next));
                 }
             } else {
-                found.addAll(outside.supertypes(next));
+                found.addAll(classPath.supertypes(next));
             }
         }
         return List.copyOf(found);

@@ -377,6 +377,6 @@ public final class CalleeResolver {
     public boolean isKnown(String type) {
         return module.type(type).isPresent()
                 || Libraries.ALL.knows(type)
-                || module.outside().exists(type);
+                || module.classPath().exists(type);
     }
 }

@@ -135,7 +135,7 @@ public record Repositories(ProgramIndex module) {
         return !LibraryTypes.isStandard(type)
                 && module.type(type).isEmpty()
                 && !Libraries.ALL.knows(type)
-                && !module.outside().exists(type);
+                && !module.classPath().exists(type);
     }
 
     /** Whether a type is a library's repository, or a base repository of another module that cannot be resolved. */

@@ -1,15 +1,14 @@
 package dev.fencing.java.reporting.fixes;
 
-import java.util.function.Predicate;
-import dev.fencing.java.flow.evaluation.EpochResults;
-import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Fix;
 import dev.fencing.finding.FixKind;
 import dev.fencing.finding.Rule;
 import dev.fencing.java.budget.Worklist;
+import dev.fencing.java.flow.evaluation.EpochResults;
 import dev.fencing.java.jobs.execution.FencedJobMethods;
 import dev.fencing.java.jobs.execution.JobCode;
+import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.java.jobs.execution.MemberRoles;
 import dev.fencing.java.libraries.Deliveries;
 import dev.fencing.java.libraries.JavaTime;
@@ -25,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -42,10 +42,10 @@ final class ClaimlessAdvice {
     private final Predicate<Member> runsClaim;
 
     ClaimlessAdvice(CallGraph graph, Declarations declarations, ComparedEpochs epochs, Predicate<Member> runsClaim) {
-this.graph = graph;
-this.declarations = declarations;
-this.epochs = epochs;
-this.runsClaim = runsClaim;
+        this.graph = graph;
+        this.declarations = declarations;
+        this.epochs = epochs;
+        this.runsClaim = runsClaim;
     }
 
     /** Returns a finding in a member with that advice, if it applies. */
@@ -89,8 +89,8 @@ this.runsClaim = runsClaim;
             return Optional.of(Fix.of("Pass the epoch of the job's lease: " + JobAdvice.CURRENT_EPOCH + "."));
         }
         Set<Member> reached = Links.of(graph).below(callers);
-        boolean hasClaim =
-                reached.stream().anyMatch(new EpochResults(graph.module())::isClaimMethod) || callers.stream().anyMatch(fenced::isJob);
+        boolean hasClaim = reached.stream().anyMatch(new EpochResults(graph.module())::isClaimMethod)
+                || callers.stream().anyMatch(fenced::isJob);
         if (hasClaim) {
             return Optional.empty();
         }

@@ -1,20 +1,20 @@
 package dev.fencing.java.reporting.fixes;
 
-import java.util.Map;
-import dev.fencing.java.program.resolve.Member;
-import dev.fencing.java.flow.queries.DeclaredSql;
-import dev.fencing.sql.tables.FencedTable;
-import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.finding.Finding;
-import dev.fencing.sql.tables.ClaimTable;
-import dev.fencing.java.program.calls.CallGraph;
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.HashMap;
-import dev.fencing.java.jobs.summaries.MethodSummaries;
-import dev.fencing.sql.tables.Declarations;
-import java.util.Optional;
 import dev.fencing.finding.Fix;
+import dev.fencing.java.flow.queries.DeclaredSql;
+import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.program.calls.CallGraph;
+import dev.fencing.java.program.resolve.Member;
+import dev.fencing.java.syntax.tree.Span;
+import dev.fencing.sql.tables.ClaimTable;
+import dev.fencing.sql.tables.Declarations;
+import dev.fencing.sql.tables.FencedTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the values that a method compares with an epoch column, and where they lack {@code @FencingEpoch}. */
 public final class ComparedEpochs {

@@ -5,7 +5,6 @@ import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.FixKind;
 import dev.fencing.finding.Rule;
-import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.Names;

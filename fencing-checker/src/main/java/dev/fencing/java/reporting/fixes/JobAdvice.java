@@ -78,7 +78,7 @@ public record JobAdvice(CallGraph graph) {
             return Set.of();
         }
         Set<SetUpStep> steps = EnumSet.of(ofTable);
-        if (!graph.module().outside().exists(FencingRuntime.JOBS)) {
+        if (!graph.module().classPath().exists(FencingRuntime.JOBS)) {
             steps.add(SetUpStep.RUNTIME);
         }
         return steps;

@@ -11,6 +11,7 @@ import dev.fencing.java.jobs.execution.NamedMethods;
 import dev.fencing.java.jobs.execution.SpringPresence;
 import dev.fencing.java.jobs.execution.Start;
 import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathVerdict;
 import dev.fencing.java.jobs.paths.Paths;
 import dev.fencing.java.jobs.paths.Reach;
 import dev.fencing.java.jobs.paths.ReportedPath;
@@ -77,7 +78,7 @@ public final class PathFixes {
         Optional<Fix> ofHandlers = leases.forHandlers(route);
         if (ofHandlers.isPresent()) {
             return ofHandlers.get();
-        } else if (route.isMoved() && (route.lacksLease() || route.verdict() == Reach.Verdict.UNKNOWN)) {
+        } else if (route.isMoved() && (route.lacksLease() || route.verdict() == PathVerdict.UNKNOWN)) {
             return route.step().reach().onJobConnection() || messages.isOnOtherPool(chain)
                     ? leases.forEach(routes)
                     : leases.handOver(route, chain);
@@ -151,7 +152,7 @@ public final class PathFixes {
         PathStep first = route.first();
         Member member = first.member();
         String subject = "If " + (route.isMoved() ? member.sourceName() : "it");
-        boolean isWarning = route.verdict() == Reach.Verdict.UNKNOWN;
+        boolean isWarning = route.verdict() == PathVerdict.UNKNOWN;
         if (WriterAdvice.isGeneric(first)
                 && contexts.of(member).stream().allMatch(each -> each.start() == Start.UNKNOWN)) {
             return Fix.of("Call this generic method only from jobs and non-job writers.");

@@ -8,6 +8,7 @@ import dev.fencing.java.jobs.execution.Placements;
 import dev.fencing.java.jobs.execution.SecondCallers;
 import dev.fencing.java.jobs.execution.Start;
 import dev.fencing.java.jobs.paths.PathStep;
+import dev.fencing.java.jobs.paths.PathVerdict;
 import dev.fencing.java.jobs.paths.PoolTracer;
 import dev.fencing.java.jobs.paths.Reach;
 import dev.fencing.java.jobs.paths.Reach.Cover;
@@ -43,7 +44,7 @@ public record PathMessages(CallGraph graph) {
                 + (route.start() == Start.JOB || route.start() == Start.ESCAPED || route.lacksLease()
                         ? handOff(chain).map(this::describe).orElse("")
                         : "")
-                + (reach.isCovered() && route.verdict() == Reach.Verdict.REJECTED
+                + (reach.isCovered() && route.verdict() == PathVerdict.REJECTED
                         ? " The @NonJobWriter on the way checks no lease."
                         : "")
                 + (entryPoints > 1 ? " " + entryPoints + " entry points lead here." : "");
@@ -186,7 +187,8 @@ public record PathMessages(CallGraph graph) {
     }
 
     public static String calls(List<PathStep> chain) {
-        List<String> names = chain.stream().map(step -> step.member().sourceName()).toList();
+        List<String> names =
+                chain.stream().map(step -> step.member().sourceName()).toList();
         int kept = LONGEST_CHAIN / 2;
         return names.size() < 2
                 ? ""

@@ -1,6 +1,4 @@
-/**
- * The messages and fixes for jobs, paths, entities and epochs.
- */
+/** The messages and fixes for jobs, paths, entities and epochs. */
 @NullMarked
 package dev.fencing.java.reporting.fixes;
 

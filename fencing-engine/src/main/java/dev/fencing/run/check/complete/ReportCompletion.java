@@ -1,6 +1,5 @@
 package dev.fencing.run.check.complete;
 
-import dev.fencing.run.check.sources.MappingFileChecks;
 import dev.fencing.database.guards.check.BrokenGuards;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.FaultKind;
@@ -15,6 +14,7 @@ import dev.fencing.run.check.read.DeclaredNames;
 import dev.fencing.run.check.read.KotlinFiles;
 import dev.fencing.run.check.read.LoadedModule;
 import dev.fencing.run.check.read.Program;
+import dev.fencing.run.check.sources.MappingFileChecks;
 import dev.fencing.run.config.CheckConfig;
 import dev.fencing.run.config.ConfigurationException;
 import dev.fencing.run.config.FrontEnd;

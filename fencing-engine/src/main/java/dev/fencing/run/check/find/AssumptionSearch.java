@@ -1,9 +1,9 @@
 package dev.fencing.run.check.find;
 
-import dev.fencing.java.claims.AssumptionTrial;
 import dev.fencing.finding.FenceChoice;
 import dev.fencing.finding.Finding;
 import dev.fencing.finding.Severity;
+import dev.fencing.java.claims.AssumptionTrial;
 import dev.fencing.report.Report;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.run.check.read.LoadedModule;

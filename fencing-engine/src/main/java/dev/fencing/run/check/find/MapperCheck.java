@@ -1,6 +1,5 @@
 package dev.fencing.run.check.find;
 
-import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.finding.Bindings;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.CheckResult;
@@ -13,6 +12,7 @@ import dev.fencing.finding.Provenance;
 import dev.fencing.finding.Rule;
 import dev.fencing.finding.WriteSite;
 import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.tables.Declarations;
 import dev.fencing.sql.tables.TableName;

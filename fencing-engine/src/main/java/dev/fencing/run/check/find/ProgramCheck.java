@@ -1,7 +1,5 @@
 package dev.fencing.run.check.find;
 
-import dev.fencing.run.check.sources.JavaSourceCheck;
-import dev.fencing.run.check.sources.MappingFileChecks;
 import dev.fencing.database.guards.ScriptedGuard;
 import dev.fencing.database.histories.MigrationCheck;
 import dev.fencing.database.migrations.LeaseTable;
@@ -22,6 +20,8 @@ import dev.fencing.run.check.read.Build;
 import dev.fencing.run.check.read.LoadedModule;
 import dev.fencing.run.check.read.Program;
 import dev.fencing.run.check.read.SequenceEpochs;
+import dev.fencing.run.check.sources.JavaSourceCheck;
+import dev.fencing.run.check.sources.MappingFileChecks;
 import dev.fencing.run.config.Progress;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.schema.Schema;
@@ -88,8 +88,8 @@ public final class ProgramCheck {
         this.program = program;
         this.group = build.inGroup(program.tableGroup());
         this.sourceCheck = program.sourceCheck();
-this.sources = sourceCheck.sources();
-this.mappings = new MappingFileChecks(sources);
+        this.sources = sourceCheck.sources();
+        this.mappings = new MappingFileChecks(sources);
         this.declarations = build.declarations(program);
         this.today = today;
         this.progress = progress;
@@ -102,8 +102,8 @@ this.mappings = new MappingFileChecks(sources);
         this.program = first.program;
         this.group = first.group;
         this.sourceCheck = sourceCheck;
-this.sources = sourceCheck.sources();
-this.mappings = new MappingFileChecks(sources);
+        this.sources = sourceCheck.sources();
+        this.mappings = new MappingFileChecks(sources);
         this.declarations = first.declarations;
         this.today = first.today;
         this.progress = first.progress;

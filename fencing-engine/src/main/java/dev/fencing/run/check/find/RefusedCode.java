@@ -1,6 +1,5 @@
 package dev.fencing.run.check.find;
 
-import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.database.guards.GuardMode;
 import dev.fencing.database.guards.GuardState;
@@ -17,6 +16,7 @@ import dev.fencing.report.CountPhrases;
 import dev.fencing.run.check.read.BaselineLookup;
 import dev.fencing.run.check.read.LoadedModule;
 import dev.fencing.run.check.read.Program;
+import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.run.config.ConfigurationException;
 import dev.fencing.sql.syntax.StatementDigest;
 import dev.fencing.sql.tables.Declarations;

@@ -1,12 +1,5 @@
 package dev.fencing.run.check.read;
 
-import dev.fencing.java.program.declarations.MappedTables;
-import dev.fencing.java.jobs.execution.RuntimePresence;
-import dev.fencing.java.program.declarations.AbsentTables;
-import dev.fencing.java.JavaProgram;
-import dev.fencing.java.program.resolve.ProgramIndex;
-import dev.fencing.run.check.sources.JavaSourceCheck;
-import dev.fencing.java.jobs.execution.XmlPools;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.java.FileRelations;
@@ -15,6 +8,13 @@ import dev.fencing.input.java.JavaSources;
 import dev.fencing.input.java.ProjectClassPath;
 import dev.fencing.input.java.SharedTrees;
 import dev.fencing.input.names.NameSettings;
+import dev.fencing.java.JavaProgram;
+import dev.fencing.java.jobs.execution.RuntimePresence;
+import dev.fencing.java.jobs.execution.XmlPools;
+import dev.fencing.java.program.declarations.AbsentTables;
+import dev.fencing.java.program.declarations.MappedTables;
+import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.run.check.sources.JavaSourceCheck;
 import dev.fencing.run.config.CheckConfig;
 import dev.fencing.sql.tables.Declarations;
 import dev.fencing.sqlrules.parse.SqlParser;
@@ -165,13 +165,19 @@ public final class Program implements AutoCloseable {
         ProgramIndex index = java.index();
         MappedTables.configure(index, names.prefixes(), names::isInSchema);
         java.disableOpenInView(this::disablesOpenInView);
-        List<NameSettings> settings = read.stream().map(each -> each.inputs().names()).toList();
-        new XmlPools(Set.copyOf(settings.stream().flatMap(each -> each.xmlPools().stream()).toList())).applyTo(index);
+        List<NameSettings> settings =
+                read.stream().map(each -> each.inputs().names()).toList();
+        new XmlPools(Set.copyOf(settings.stream()
+                        .flatMap(each -> each.xmlPools().stream())
+                        .toList()))
+                .applyTo(index);
         new RuntimePresence(this::applicationWithoutRuntime).applyTo(index);
         new AbsentTables(names::repairIfAbsent).applyTo(index);
-        List<List<String>> primaryPools = settings.stream().flatMap(each -> each.primaryPools().stream()).toList();
+        List<List<String>> primaryPools =
+                settings.stream().flatMap(each -> each.primaryPools().stream()).toList();
         if (!primaryPools.isEmpty()) {
-            java.configureDynamicPools(primaryPools.stream().flatMap(List::stream).toList());
+            java.configureDynamicPools(
+                    primaryPools.stream().flatMap(List::stream).toList());
         }
     }
 

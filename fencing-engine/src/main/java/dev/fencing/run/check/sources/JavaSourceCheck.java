@@ -1,6 +1,5 @@
 package dev.fencing.run.check.sources;
 
-import dev.fencing.input.java.JavaSources;
 import dev.fencing.finding.CallPaths;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.FenceChoice;
@@ -10,12 +9,13 @@ import dev.fencing.finding.NamedWrite;
 import dev.fencing.finding.ReportedEntryPoint;
 import dev.fencing.finding.SurveyedJob;
 import dev.fencing.finding.WriteSite;
+import dev.fencing.input.java.JavaSources;
 import dev.fencing.java.ProjectChecker;
 import dev.fencing.java.ProjectInputs;
 import dev.fencing.java.checks.RecheckScope;
 import dev.fencing.java.checks.epochs.CounterCheck;
 import dev.fencing.java.checks.guards.MarkedSessions;
-import dev.fencing.java.checks.jobs.UnleasedJobs;
+import dev.fencing.java.checks.jobs.BypassedJobs;
 import dev.fencing.java.claims.AssumptionTrial;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.syntax.tree.SourceFile;
@@ -74,11 +74,16 @@ public final class JavaSourceCheck {
 
     /** Evaluates these self-contained files only if they are checked, or share a path with a checked file. */
     public void skipUnrelated(Set<String> selfContained) {
-        Set<String> known = selfContained.stream().filter(sources.others()::contains).collect(Collectors.toSet());
+        Set<String> known =
+                selfContained.stream().filter(sources.others()::contains).collect(Collectors.toSet());
         if (!known.isEmpty()) {
             CallGraph graph = CallGraph.of(sources.index());
             focus = new RecheckScope(
-                    sources.files().stream().flatMap(file -> graph.members(file).stream()).toList(), known, Set.of());
+                    sources.files().stream()
+                            .flatMap(file -> graph.members(file).stream())
+                            .toList(),
+                    known,
+                    Set.of());
         }
     }
 
@@ -173,7 +178,8 @@ public final class JavaSourceCheck {
 
     /** Lists the writes of the jobs that the last {@link #check} has found without a lease as rejected. */
     public CheckResult withUnleasedJobs(CheckResult result) {
-        return new CheckResult(result.findings(), UnleasedJobs.of(sources.index()).correct(result.sites()));
+        return new CheckResult(
+                result.findings(), BypassedJobs.of(sources.index()).correct(result.sites()));
     }
 
     /** Returns what the code around some writes tells the guards. */
@@ -216,7 +222,9 @@ public final class JavaSourceCheck {
      * nothing past the budget of that check.
      */
     public Optional<Function<Finding, ExplainedFinding>> trial(
-            List<Finding> before, Function<JavaSourceCheck, List<Finding>> check, ToIntBiFunction<String, Integer> lines) {
+            List<Finding> before,
+            Function<JavaSourceCheck, List<Finding>> check,
+            ToIntBiFunction<String, Integer> lines) {
         JavaSourceCheck assuming = new JavaSourceCheck(sources.assumingAll());
         assuming.focus = AssumptionTrial.membersAtFault(sources.index(), before)
                 .flatMap(members -> last.map(each -> each.focusOn(members)))

@@ -1,8 +1,8 @@
 package dev.fencing.run.check.sources;
 
-import dev.fencing.input.java.JavaSources;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.Notation;
+import dev.fencing.input.java.JavaSources;
 import dev.fencing.java.checks.mappers.MappedCascadeCheck;
 import dev.fencing.java.checks.mappers.MappedQueryCheck;
 import dev.fencing.java.checks.mappers.MapperMethods;
@@ -59,7 +59,8 @@ public record MappingFileChecks(JavaSources sources) {
 
     /** Returns the queries that cannot be checked, because the class of the entity that they write is missing. */
     public List<SqlSource> ofUnknownEntities(List<SqlSource> queries, Declarations declarations, LocalDate today) {
-        MappedQueryCheck rules = new MappedQueryCheck(sources.index(), declarations, new SqlRules(declarations, today), today);
+        MappedQueryCheck rules =
+                new MappedQueryCheck(sources.index(), declarations, new SqlRules(declarations, today), today);
         return queries.stream().filter(query -> !rules.isKnown(query)).toList();
     }
 

@@ -1,6 +1,5 @@
 package dev.fencing.runtime.internal.job;
 
-
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.FencingToken;

@@ -1,11 +1,10 @@
 package dev.fencing.runtime.internal.operations;
 
-import dev.fencing.runtime.internal.job.JobSpec;
-
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.JobId;
 import dev.fencing.runtime.internal.claim.NameClaimer;
 import dev.fencing.runtime.internal.jdbc.Deadline;
+import dev.fencing.runtime.internal.job.JobSpec;
 import dev.fencing.runtime.internal.store.ClaimMark;
 import dev.fencing.runtime.internal.store.ClaimRequest;
 import dev.fencing.runtime.internal.store.LeaseRow;

@@ -7,10 +7,10 @@ import dev.fencing.fixtures.cases.Javac;
 import dev.fencing.fixtures.database.DatabaseServer;
 import dev.fencing.fixtures.database.PostgreSqlServer;
 import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.config.BuildModule;
 import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.run.config.TestConfig;
-import dev.fencing.run.guards.BuildModule;
-import dev.fencing.run.guards.RuntimeLibraries;
 import dev.fencing.run.migration.MigrationOptions;
 import dev.fencing.run.migration.MigrationRun;
 import dev.fencing.runtime.boot.FencingAutoConfiguration;
@@ -98,7 +98,7 @@ final class RefusedBeansTest {
                 project.config().withTables("wallet:-:TRANSACTION", "").withDialect("postgresql");
         BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
         MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> RuntimeLibraries.NONE)),
+                List.of(new BuildModule(config.build(), () -> ModuleLibraries.NONE)),
                 MigrationOptions.NONE,
                 LocalDateTime.MIN);
         Set<String> named = config.check().findings().stream()

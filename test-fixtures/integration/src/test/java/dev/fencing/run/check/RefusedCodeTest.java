@@ -1,6 +1,5 @@
 package dev.fencing.run.check;
 
-import dev.fencing.run.migration.MigrationResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.finding.Finding;
@@ -11,11 +10,12 @@ import dev.fencing.fixtures.database.H2Server;
 import dev.fencing.fixtures.database.PostgreSqlServer;
 import dev.fencing.report.ReportedFinding;
 import dev.fencing.run.baseline.BaselineRun;
+import dev.fencing.run.config.BuildModule;
 import dev.fencing.run.config.ModuleConfig;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.run.config.TestConfig;
-import dev.fencing.run.guards.BuildModule;
-import dev.fencing.run.guards.RuntimeLibraries;
 import dev.fencing.run.migration.MigrationOptions;
+import dev.fencing.run.migration.MigrationResult;
 import dev.fencing.run.migration.MigrationRun;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
@@ -94,7 +94,7 @@ final class RefusedCodeTest {
         write(project, "", "");
         BaselineRun.write(List.of(ModuleConfig.alone(config.build())), line -> {});
         MigrationResult migration = MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> new RuntimeLibraries(List.of(), List.of()))),
+                List.of(new BuildModule(config.build(), () -> new ModuleLibraries(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
         List<Finding> refusals = refusals(config);
@@ -139,7 +139,7 @@ final class RefusedCodeTest {
         unfenced.forEach(sql -> methods.put("fenced" + unfenced.indexOf(sql), binding(sql)));
         write(project, "", "");
         MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> RuntimeLibraries.NONE)),
+                List.of(new BuildModule(config.build(), () -> ModuleLibraries.NONE)),
                 MigrationOptions.NONE,
                 LocalDateTime.MIN);
         List<String> printed = config.check().findings().stream()
@@ -172,7 +172,7 @@ final class RefusedCodeTest {
         methods.put("clear", "METHOD { c.createStatement().executeUpdate(\"DELETE FROM shelf\"); }");
         write(project, "", "");
         MigrationRun.of(
-                List.of(new BuildModule(config.build(), () -> new RuntimeLibraries(List.of(), List.of()))),
+                List.of(new BuildModule(config.build(), () -> new ModuleLibraries(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
 

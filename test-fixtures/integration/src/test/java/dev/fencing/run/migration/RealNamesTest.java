@@ -10,9 +10,9 @@ import dev.fencing.fixtures.database.PostgreSqlServer;
 import dev.fencing.fixtures.projects.RealTools;
 import dev.fencing.input.names.TableLookupResult;
 import dev.fencing.run.check.TemporaryProject;
+import dev.fencing.run.config.BuildModule;
+import dev.fencing.run.config.ModuleLibraries;
 import dev.fencing.run.config.TestConfig;
-import dev.fencing.run.guards.BuildModule;
-import dev.fencing.run.guards.RuntimeLibraries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -213,7 +213,7 @@ final class RealNamesTest {
                 .with("~/db/migration/V1__init.sql", "CREATE TABLE " + table + " (id BIGINT PRIMARY KEY);");
         MigrationRun.of(
                 List.of(new BuildModule(
-                        project.config().withDialect("h2").build(), () -> new RuntimeLibraries(List.of(), List.of()))),
+                        project.config().withDialect("h2").build(), () -> new ModuleLibraries(List.of(), List.of()))),
                 MigrationOptions.NONE,
                 LocalDateTime.of(2030, 2, 3, 4, 5));
         DataSource database = new DriverManagerDataSource("jdbc:h2:" + folder.resolve("shop") + options);

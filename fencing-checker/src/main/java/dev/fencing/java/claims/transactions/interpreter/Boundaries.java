@@ -92,7 +92,9 @@ record Boundaries(Interpreter run) {
 
     private List<State.Result> advised(Frame frame, Member method, Span at, TrackedValue self, State state, Code code) {
         ProxyAdvice advice = run.model.spring().advice(method);
-        advice.doubt().filter(any -> run.model.has(method, Effect.CHECKS)).ifPresent(doubt -> run.hooks.flaws.flaw(Gap.ofProxy(method, doubt)));
+        advice.doubt()
+                .filter(any -> run.model.has(method, Effect.CHECKS))
+                .ifPresent(doubt -> run.hooks.flaws.flaw(Gap.ofProxy(method, doubt)));
         Code intercepted = (outer, object, entry) ->
                 intercepted(outer, entry, advice.isInterceptedInside(), (inner, start) -> code.run(inner, self, start));
         if (advice.transaction().isEmpty()) {

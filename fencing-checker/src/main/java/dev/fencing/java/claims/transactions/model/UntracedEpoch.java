@@ -5,7 +5,7 @@ import dev.fencing.finding.Rule;
 import dev.fencing.java.budget.Budget;
 import dev.fencing.java.budget.Worklist;
 import dev.fencing.java.flow.evaluation.EpochObjects;
-import dev.fencing.java.flow.rejections.FollowingCode;
+import dev.fencing.java.flow.results.FollowingCode;
 import dev.fencing.java.jobs.execution.Links;
 import dev.fencing.java.libraries.Containers;
 import dev.fencing.java.libraries.ExternalEffects;

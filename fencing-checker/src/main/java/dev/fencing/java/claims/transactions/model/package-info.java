@@ -1,5 +1,6 @@
 /**
- * What is known about the whole program without interpreting it, such as the effects of each method. Start at {@code TransactionModel}.
+ * What is known about the whole program without interpreting it, such as the effects of each method. Start at
+ * {@code TransactionModel}.
  */
 @NullMarked
 package dev.fencing.java.claims.transactions.model;

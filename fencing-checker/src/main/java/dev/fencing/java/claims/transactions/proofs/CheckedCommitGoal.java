@@ -1,4 +1,4 @@
-package dev.fencing.java.claims.transactions.goals;
+package dev.fencing.java.claims.transactions.proofs;
 
 import dev.fencing.java.claims.transactions.Gap;
 import dev.fencing.java.claims.transactions.claimcheck.ClaimKeys;
@@ -50,7 +50,7 @@ import java.util.stream.IntStream;
  * it before all of those have been checked. Outside a known transaction it fails at once, because it may commit by
  * itself.
  */
-final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingListener {
+final class CheckedCommitGoal implements SiteGoal, GapListener, FlawListener, PairingListener {
 
     final Set<Site> met = new HashSet<>();
     final Map<Site, Gap> faults = new HashMap<>();
@@ -60,7 +60,7 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
     /** Those of the abandoned expressions below which a mismatch may be hidden. */
     final Map<Span, Gap> undecided = new LinkedHashMap<>();
 
-    final Set<CheckedWrites.Mismatch> mismatches = new LinkedHashSet<>();
+    final Set<CheckedCommitProof.Mismatch> mismatches = new LinkedHashSet<>();
     final Set<ClaimKeys.Pairing> pairings = new LinkedHashSet<>();
     final Set<Doubt> doubts = new HashSet<>();
     boolean isComplete;
@@ -69,7 +69,8 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
     private final Function<Member, List<PathWrite>> writes;
     private final Predicate<Member> reachesWrite;
 
-    WriteProof(TransactionModel model, Function<Member, List<PathWrite>> writes, Predicate<Member> reachesWrite) {
+    CheckedCommitGoal(
+            TransactionModel model, Function<Member, List<PathWrite>> writes, Predicate<Member> reachesWrite) {
         this.model = model;
         this.writes = writes;
         this.reachesWrite = reachesWrite;
@@ -176,8 +177,8 @@ final class WriteProof implements SiteGoal, GapListener, FlawListener, PairingLi
         if (values.claims().size() > 1) {
             roles.get()
                     .forEach(role -> role.checkedTable()
-                            .ifPresent(table -> mismatches.add(
-                                    new CheckedWrites.Mismatch(root, frame.member(), at, table, Optional.empty()))));
+                            .ifPresent(table -> mismatches.add(new CheckedCommitProof.Mismatch(
+                                    root, frame.member(), at, table, Optional.empty()))));
         }
     }
 

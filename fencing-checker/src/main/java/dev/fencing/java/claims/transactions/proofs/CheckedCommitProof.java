@@ -1,4 +1,4 @@
-package dev.fencing.java.claims.transactions.goals;
+package dev.fencing.java.claims.transactions.proofs;
 
 import dev.fencing.finding.Rule;
 import dev.fencing.java.budget.Worklist;
@@ -58,10 +58,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A successful check locks the job's row until the transaction ends, so no other worker can claim the job between
  * the check and the commit. A proof assumes nothing about its caller's transaction, and so holds for every caller. The
- * writes to be proved come from the call graph: one that the {@link WriteProof} has not met, or that lies past a limit,
- * counts as unproved.
+ * writes to be proved come from the call graph: one that the {@link CheckedCommitGoal} has not met, or that lies past a
+ * limit, counts as unproved.
  */
-public final class CheckedWrites implements Paths.ClaimChecks {
+public final class CheckedCommitProof implements Paths.ClaimChecks {
 
     /**
      * A write whose own claim check is that of another job, and the expression of a method that leads to it.
@@ -77,7 +77,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     private final boolean isNeeded;
     private final Function<Member, List<PathWrite>> writes;
     private final Predicate<Member> reachesWrite;
-    private final Map<Member, WriteProof> proofs = new HashMap<>();
+    private final Map<Member, CheckedCommitGoal> proofs = new HashMap<>();
     private final Map<Member, MixedOperands> operands = new HashMap<>();
     private final Map<Question, Reach.Check> verdicts = new HashMap<>();
     private final SharedLocks locks;
@@ -88,7 +88,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
      * {@code writes} gives the writes of each member itself, and {@code compiled} the methods without source that may
      * have one.
      */
-    public CheckedWrites(
+    public CheckedCommitProof(
             Prover prover,
             Declarations declarations,
             Function<Member, List<PathWrite>> writes,
@@ -175,7 +175,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (!open(member, code, table).isEmpty()) {
             return false;
         }
-        WriteProof proof = proof(member);
+        CheckedCommitGoal proof = proof(member);
         Span root = proof.siteOf(model.graph().body(member), code);
         proof.met.stream()
                 .filter(site -> site.root().equals(root))
@@ -212,7 +212,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     public boolean isAtFault(Member caller, Expression call, Member callee) {
         if (model.has(callee, Effect.CHECKS)) {
             // A method that is right behind its proxy has been called wrongly.
-            WriteProof proof = new WriteProof(model, writes, reachesWrite);
+            CheckedCommitGoal proof = new CheckedCommitGoal(model, writes, reachesWrite);
             return !model.spring().advice(callee).isPresent()
                     || model.spring().passage(callee) == ProxyPassage.ALWAYS
                     || !prover.run(proof, callee, ProxyPassage.ALWAYS)
@@ -345,7 +345,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if ((!model.has(member, Effect.CHECKS) && !claimsInTransaction(member)) || !member.hasSourceBody()) {
             return Gap.NO_CHECK;
         }
-        WriteProof proof = proof(member);
+        CheckedCommitGoal proof = proof(member);
         if (!proof.isComplete) {
             return Gap.TOO_LONG;
         }
@@ -391,7 +391,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
 
     /** A method that mixes claims answers for the writes that a limit has kept from its proof. */
     private List<Mismatch> mismatchesIn(Member member) {
-        WriteProof proof = proof(member);
+        CheckedCommitGoal proof = proof(member);
         List<Mismatch> found = new ArrayList<>(proof.mismatches);
 
         proof.undecided.forEach((root, limit) -> {
@@ -429,7 +429,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
         if (locks.mayProtectWriteOf(member)) {
             return unproved(member, code, table);
         }
-        WriteProof empty = new WriteProof(model, writes, reachesWrite);
+        CheckedCommitGoal empty = new CheckedCommitGoal(model, writes, reachesWrite);
         empty.isComplete = true;
         return unproved(empty, member, code, table);
     }
@@ -439,7 +439,7 @@ public final class CheckedWrites implements Paths.ClaimChecks {
     }
 
     /** Returns the writes below an expression that may commit unchecked, or that the interpreter has not met. */
-    private List<Site> unproved(WriteProof proof, Member member, Expression code, FencedTable table) {
+    private List<Site> unproved(CheckedCommitGoal proof, Member member, Expression code, FencedTable table) {
         Span root = proof.siteOf(model.graph().body(member), code);
         List<Site> expected = new ArrayList<>(
                 proof.sites(root, member, write -> write.at().span().equals(code.span())));
@@ -458,9 +458,9 @@ public final class CheckedWrites implements Paths.ClaimChecks {
                         .toList();
     }
 
-    private WriteProof proof(Member member) {
+    private CheckedCommitGoal proof(Member member) {
         return proofs.computeIfAbsent(member, key -> {
-            WriteProof proof = new WriteProof(model, writes, reachesWrite);
+            CheckedCommitGoal proof = new CheckedCommitGoal(model, writes, reachesWrite);
             proof.isComplete = prover.run(proof, member, model.spring().passage(member));
             return proof;
         });

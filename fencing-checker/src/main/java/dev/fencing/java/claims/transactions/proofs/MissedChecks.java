@@ -1,4 +1,4 @@
-package dev.fencing.java.claims.transactions.goals;
+package dev.fencing.java.claims.transactions.proofs;
 
 import dev.fencing.finding.Rule;
 import dev.fencing.java.claims.transactions.Gap;
@@ -92,7 +92,8 @@ final class MissedChecks implements Goal, MissListener, GapListener {
                         statement,
                         Objects.requireNonNull(tables.get(statement)),
                         "The write at " + statement.describe() + " commits although the claim check in "
-                                + hidingHelper.get().sourceName() + " has found no row, so a stale worker makes it too.",
+                                + hidingHelper.get().sourceName()
+                                + " has found no row, so a stale worker makes it too.",
                         "Let that method throw an unchecked exception if it finds no row, or return the answer and test it here.");
             }
             return new WorkerFaults.Fault(

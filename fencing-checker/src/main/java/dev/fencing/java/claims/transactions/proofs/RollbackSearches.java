@@ -1,4 +1,4 @@
-package dev.fencing.java.claims.transactions.goals;
+package dev.fencing.java.claims.transactions.proofs;
 
 import dev.fencing.java.claims.transactions.interpreter.Prover;
 import dev.fencing.java.claims.transactions.model.TransactionModel;

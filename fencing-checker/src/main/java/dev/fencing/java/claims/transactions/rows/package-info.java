@@ -9,7 +9,7 @@
  *
  * <p>Both forms do the same, because nobody else can change the row between the lock and the commit. {@code RowQueries}
  * starts a {@code LockedRow}, {@code RowTests} adds its condition, and {@code RowAssignments} its assignments.
- * {@code goals.EntityProof} and {@code goals.ClaimChecksInJava} hand the result to the rules for SQL.
+ * {@code proofs.EntityProof} and {@code proofs.ClaimChecksInJava} hand the result to the rules for SQL.
  */
 @NullMarked
 package dev.fencing.java.claims.transactions.rows;

@@ -1,6 +1,5 @@
 package dev.fencing.java.claims.transactions.statements;
 
-import dev.fencing.java.jobs.spring.LibraryImplementations;
 import dev.fencing.finding.WriteContext;
 import dev.fencing.java.budget.Budget;
 import dev.fencing.java.claims.transactions.state.Invocation;
@@ -10,6 +9,7 @@ import dev.fencing.java.flow.models.mybatis.MapperInterfaces;
 import dev.fencing.java.flow.models.orm.LockedQueries;
 import dev.fencing.java.flow.queries.DeclaredSql;
 import dev.fencing.java.jobs.entities.LateLocks;
+import dev.fencing.java.jobs.spring.LibraryImplementations;
 import dev.fencing.java.jobs.summaries.PassedConstants;
 import dev.fencing.java.libraries.Containers;
 import dev.fencing.java.libraries.DataSources;

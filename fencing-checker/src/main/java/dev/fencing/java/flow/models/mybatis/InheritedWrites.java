@@ -46,7 +46,7 @@ public record InheritedWrites(ProgramIndex module) {
                                 module.methods().declaration(callee).stream(),
                                 module.type(callee.owner()).isPresent()
                                         ? Stream.empty()
-                                        : module.outside().code(callee.owner(), callee.name()).stream()
+                                        : module.classPath().code(callee.owner(), callee.name()).stream()
                                                 .filter(each -> each.body().isPresent()))
                         .anyMatch(method -> isOne(in, method)));
     }

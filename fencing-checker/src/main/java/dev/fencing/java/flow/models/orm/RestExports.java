@@ -49,11 +49,11 @@ public record RestExports(ProgramIndex module, FencedEntities entities) {
                 .filter(each -> (each.is("SpringBootApplication")
                                 || each.is("EnableAutoConfiguration")
                                 || each.is("EnableJpaRepositories"))
-                        && module.outside().exists(ManagedEntities.DATA_REST))
+                        && module.classPath().exists(ManagedEntities.DATA_REST))
                 .limit(1)
                 .flatMap(application -> Stream.concat(
                                 module.allTypes(),
-                                module.outside().entities().stream().flatMap(name -> module.signature(name).stream()))
+                                module.classPath().entities().stream().flatMap(name -> module.signature(name).stream()))
                         .filter(each -> resource(each.type().annotations()).isEmpty() && isPublic(each))
                         .flatMap(each -> problems(each, type.file(), application.span(), kind)))
                 .toList();
@@ -122,7 +122,7 @@ public record RestExports(ProgramIndex module, FencedEntities entities) {
 
     private boolean isPublic(Known type) {
         return type.file().text().isEmpty()
-                ? module.outside().isPublic(type.type().qualifiedName())
+                ? module.classPath().isPublic(type.type().qualifiedName())
                 : SourceText.hasModifier(type.file(), type.type().span(), "public");
     }
 
