@@ -6,7 +6,6 @@ import dev.fencing.finding.Finding;
 import dev.fencing.finding.Notation;
 import dev.fencing.finding.Rule;
 import dev.fencing.finding.WriteSite;
-import dev.fencing.java.checks.paths.PathCheck;
 import dev.fencing.java.flow.models.orm.EntityNamePlaceholder;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.jobs.entities.OrmAnalysis;
@@ -35,7 +34,7 @@ import java.util.Optional;
 
 /**
  * Checks SQL that may rely on its thread's job for the fence. A statement that would be accepted in a job is no finding
- * here: it becomes a write whose paths {@link PathCheck} judges.
+ * here: it becomes a write whose paths {@code PathCheck} judges.
  */
 public record JobSqlCheck(OrmAnalysis orm, BoundStatementCheck sql, FileFindings findings, FileWrites writes) {
 

@@ -84,7 +84,7 @@ public final class WorkerFacts {
                 && transactions.callees(member).anyMatch(transactions::claims);
     }
 
-    public boolean beginsAround(Member member, Span at) {
+    boolean beginsAround(Member member, Span at) {
         return begins(member)
                 && graph.body(member).syntax().calls().stream()
                         .anyMatch(call -> call.span().equals(at) && transactions.mayBeginAround(member, call));
@@ -93,7 +93,7 @@ public final class WorkerFacts {
     /**
      * Returns the claim methods that the nearest callers of a member reach, because a program may have several queues.
      */
-    public List<Member> claimsBefore(Member member) {
+    List<Member> claimsBefore(Member member) {
         List<Member> all = EpochTypes.of(graph.module()).claimMethods();
         Set<Member> claiming = transactions.links().above(all.stream());
         Set<Member> reached = Worklist.closure(
@@ -175,12 +175,12 @@ public final class WorkerFacts {
     /**
      * Returns what a worker must do when its statement finds no row. The check judges that only once the SQL is right.
      */
-    public String afterRejection(Finding statement, Member member) {
+    String afterRejection(Finding statement, Member member) {
         return (dropsCount(statement, member) ? "Let the worker test its count. " : "")
                 + "If it finds no row, stop this job, and commit nothing for it.";
     }
 
-    public boolean dropsCount(Finding statement, Member member) {
+    boolean dropsCount(Finding statement, Member member) {
         BodySyntax syntax = graph.body(member).syntax();
         Span at = new Span(statement.start(), statement.start());
         // SQL in a constant or a variable is in none of the calls that may run it.
@@ -223,7 +223,7 @@ public final class WorkerFacts {
     }
 
     /** Whether leaving the method at some code would also leave other jobs undone. */
-    public boolean isInLoopOverJobs(Member member, Span at) {
+    boolean isInLoopOverJobs(Member member, Span at) {
         TypedBody body = graph.body(member);
         return body.syntax()
                 .nodes(Statement.Loop.class)

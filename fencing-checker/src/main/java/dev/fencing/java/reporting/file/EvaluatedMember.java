@@ -1,7 +1,6 @@
 package dev.fencing.java.reporting.file;
 
 import dev.fencing.java.budget.Budget;
-import dev.fencing.java.checks.sql.ComputedNames;
 import dev.fencing.java.flow.state.EnclosingMember;
 import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.libraries.KotlinLibrary;
@@ -14,7 +13,7 @@ import java.util.function.Supplier;
  * A member with the budget that its evaluation and its check share.
  *
  * @param bodies one for each receiver type that matters; none if the evaluation exhausted the budget
- * @param seekingNames evaluates them again for {@link ComputedNames}
+ * @param seekingNames evaluates them again for {@code ComputedNames}
  */
 public record EvaluatedMember(
         Member member,

@@ -103,7 +103,7 @@ public final class EpochOperands {
                         .map(value -> property(body.type(value.at()), name).orElse(new InBody(value))));
     }
 
-    public Optional<Mention> expressionAt(Member member, Span at) {
+    Optional<Mention> expressionAt(Member member, Span at) {
         return graph.body(member).syntax().expressions().stream()
                 .filter(each -> each.span().equals(at))
                 .findFirst()

@@ -27,7 +27,7 @@ import java.util.Set;
  * Finds the parameters and fields that carry a value to an epoch column, but lack {@code @FencingEpoch}. It serves only
  * the text of a fix: once they are marked, the check judges what their callers pass.
  */
-public final class UnmarkedEpochs {
+final class UnmarkedEpochs {
 
     private final CallGraph graph;
     private final ProgramIndex module;
@@ -45,7 +45,7 @@ public final class UnmarkedEpochs {
      * Describes each declaration on the way of these values, as in "the parameter epoch of Outbox.complete". There are
      * none if a value is plainly no epoch of a claim, because marks would then not be enough.
      */
-    public static List<String> behind(CallGraph graph, Collection<EpochOperands.Operand> operands) {
+    static List<String> behind(CallGraph graph, Collection<EpochOperands.Operand> operands) {
         UnmarkedEpochs search = new UnmarkedEpochs(graph);
         for (EpochOperands.Operand operand : operands) {
             if (operand instanceof EpochOperands.InBody value) {
