@@ -241,9 +241,13 @@
                                     <cloneProjectsTo>${java.io.tmpdir}/fencing-consumer-staged-${session.request.startTime.time}</cloneProjectsTo>
                                     <localRepositoryPath>${project.build.directory}/repo-${session.request.startTime.time}</localRepositoryPath>
                                     <settingsFile>src/it/staged-settings.xml</settingsFile>
+                                    <!-- Otherwise the settings get the default, and not the value from the command line. -->
+                                    <filterProperties>
+                                        <release.folder>${release.folder}</release.folder>
+                                    </filterProperties>
                                     <scriptVariables>
                                         <repository>${release.folder}</repository>
-                                        <javadoc>annotations runtime-core checker maven-plugin</javadoc>
+                                        <javadoc>annotations runtime-core checker engine maven-plugin</javadoc>
                                     </scriptVariables>
                                     <preBuildHookScript>staged</preBuildHookScript>
                                     <skipInvocation>${release.unstaged}</skipInvocation>

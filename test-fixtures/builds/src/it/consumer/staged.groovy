@@ -8,6 +8,7 @@ def modules = [
     'fencing-parent': ['.pom'],
     'fencing-annotations': suffixes,
     'fencing-checker': suffixes,
+    'fencing-engine': suffixes,
     'fencing-runtime-core': suffixes,
     'fencing-testing': suffixes,
     'fencing-maven-plugin': suffixes + '-cli.jar',

@@ -66,7 +66,7 @@ def documented = [
     'runtime-core': 'runtime/FencingToken',
     'checker': 'finding/Rule',
     'engine': 'cli/Main',
-    'maven-plugin': 'maven/CheckMojo',
+    'maven-plugin': 'maven/PomInputs',
 ]
 documented.each { name, type ->
     assert entries(artifact(name, '-sources.jar')).contains('dev/fencing/' + type + '.java')

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The fix of a finding as a value, from which {@link Finding#remedy} is made. The SQL engine does not know who runs a
- * statement, so it offers a part for each kind of caller. The Java analysis chooses among them.
+ * The fix of a finding as a value, from which {@link Finding#remedy} is made. The rules for SQL do not know who runs a
+ * statement, so they offer a part for each kind of caller. The Java analysis chooses among them.
  *
  * @param subject the declarations that would mend the finding, and perhaps others: the places that lack a mark, or the
  *     statuses that would have to be held

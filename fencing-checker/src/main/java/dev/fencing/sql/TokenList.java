@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The immutable list inside {@link Tokens}: a slice of a token array, which may be lexed only on first access. For use
- * inside the SQL engine only.
+ * inside the SQL analysis only.
  *
  * <p>Parsers access tokens millions of times. The JVM can inline each access because there is only this one list class,
  * and a sublist refers directly to the array instead of wrapping its parent list.

@@ -1,5 +1,5 @@
 /**
- * The values that the whole SQL engine shares: text with source positions, tokens and dialects.
+ * The values that the whole SQL analysis shares: text with source positions, tokens and dialects.
  *
  * <p>Every function in this package and under {@code syntax} accepts any input and runs in linear time.
  */

@@ -245,7 +245,7 @@ public final class PathCheck {
             return ownTransactions.unproved(
                     PathEvidence.at(step), route, PathMessages.calls(chain(route)), () -> descriptions.of(routes));
         } else if (ofStatement.isPresent() && route.start().hasClaim() && !route.foreign()) {
-            // With a claim at hand, the statement can fence itself, and the engine's advice shows how.
+            // With a claim at hand, the statement can fence itself, and its own fix shows how.
             return ownTransactions
                     .fixOfWorker(route)
                     .map(ofStatement.get()::advising)

@@ -1,4 +1,4 @@
-/** Passes the SQL strings of a member to the SQL engine, with what is known about their place. */
+/** Passes the SQL strings of a member to the rules for SQL, with what is known about their place. */
 @NullMarked
 package dev.fencing.java.checks.sql;
 

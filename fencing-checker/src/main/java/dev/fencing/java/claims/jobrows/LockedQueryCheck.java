@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * Optional<Job> findByIdAndEpoch(long id, long epoch);
  * }</pre>
  *
- * <p>This claim check still passes after a cancel that changes only the status. To find that, the query goes to the SQL
- * engine with {@code FOR UPDATE} appended. Only findings about the order of statements are kept, and no write is
+ * <p>This claim check still passes after a cancel that changes only the status. To find that, the query goes to the
+ * rules for SQL with {@code FOR UPDATE} appended. Only findings about the order of statements are kept, and no write is
  * accepted here.
  */
 public record LockedQueryCheck(DeclaredSql declared, EntityQueries queries) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param rule the rule under which a bad path is reported
  * @param subject how a message about the write begins, such as "This UPDATE writes"
  * @param site its entry for the report, unless it has one already
- * @param ofStatement what the SQL engine reports if no job fences the statement
+ * @param ofStatement what the rules for SQL report if no job fences the statement
  * @param sql the hash of the strings that it may run, as baselines of version 2 have it
  * @param indirection the foreign keys and triggers through which it reaches the table
  * @param statements each statement that it may run, including those that it only names
