@@ -118,8 +118,8 @@ final class MemberChecker {
                     && !program.mentionsTable(SourceText.compact(context.file(), problem.at()));
             boolean needsNoCount = problem.rule() == Rule.FencedResultIgnored
                     && body.code().isEmpty()
-                    && (claims.lastResults().isAt(body, problem.at())
-                            || claims.lastResults().isAssumedAt(problem.rule(), context.file(), problem.at()));
+                    && (claims.lastResults().mayBeDropped(body, problem.at())
+                            || claims.lastResults().isWorkAssumedAbsent(problem.rule(), context.file(), problem.at()));
             if (elsewhere || unconcerned || needsNoCount) {
                 continue;
             }

@@ -59,7 +59,7 @@ public final class ClaimAnalysis {
         return model.effects().reachesCheck(member);
     }
 
-    /** Whether it leads to one that locks the job's row and compares the epoch in Java. */
+    /** Whether a member leads to a claim check that locks the job's row and compares the epoch in Java. */
     public boolean reachesCheckInJava(Member member) {
         return proofs.javaChecks().areReachedFrom(member);
     }

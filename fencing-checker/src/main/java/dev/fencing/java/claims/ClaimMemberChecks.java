@@ -24,12 +24,12 @@ public final class ClaimMemberChecks {
         }
 
         /** Whether the result of the call at a position, or of the statement of a mapper's method, may be dropped. */
-        public boolean isAt(MethodState body, Span at) {
+        public boolean mayBeDropped(MethodState body, Span at) {
             return last.isAt(body, at);
         }
 
-        /** Whether the user assumes that no work depends on it. */
-        public boolean isAssumedAt(Rule rule, SourceFile file, Span at) {
+        /** Whether the user assumes that no work depends on the result at a position. */
+        public boolean isWorkAssumedAbsent(Rule rule, SourceFile file, Span at) {
             return work.isAssumedAbsent(rule, file, at);
         }
 

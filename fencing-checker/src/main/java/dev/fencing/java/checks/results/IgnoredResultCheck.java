@@ -43,8 +43,8 @@ public final class IgnoredResultCheck {
                 boolean isOwn = own.contains(defect);
                 Problem problem = describe(defect, body);
                 boolean needsLaterWork = isDropped(defect) || isCaught(defect) || (goesOn(defect) && isOwn);
-                if ((isDropped(defect) && last.isAt(body, defect.at()))
-                        || (needsLaterWork && last.isAssumedAt(problem.rule(), body.file(), defect.at()))) {
+                if ((isDropped(defect) && last.mayBeDropped(body, defect.at()))
+                        || (needsLaterWork && last.isWorkAssumedAbsent(problem.rule(), body.file(), defect.at()))) {
                     continue;
                 }
                 // A defect that depends on a guessed callee gets the rule for what cannot be verified.

@@ -143,8 +143,7 @@ public final class ClaimAdvice implements EpochAdvice.OfClaims {
             String test = jobs.isPresent() && facts.dropsCount(finding, member)
                     ? " " + facts.afterRejection(finding, member)
                     : "";
-            String text = "If that is the claim's epoch, " + marks.get().text() + test;
-            return finding.advising(marks.get().withUsual(text)).fixedBy(FixKind.MARK_EPOCH);
+            return EpochAdvice.askingForMarks(finding, marks.get(), test);
         }
         Optional<String> claim = claimWithoutEpoch(member);
         if (claim.isPresent()) {

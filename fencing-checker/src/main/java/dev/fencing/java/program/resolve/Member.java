@@ -123,7 +123,7 @@ public record Member(Known in, Method method, Optional<Field> field) {
         return in.type().name() + (name.equals(BodySyntax.CONSTRUCTOR) ? "" : "." + name);
     }
 
-    /** Returns the same as the source spells it, which may differ in Kotlin. */
+    /** Returns its {@link #fullName} as the source spells it, which may differ in Kotlin. */
     public String sourceName() {
         return KotlinLibrary.sourceName(fullName());
     }

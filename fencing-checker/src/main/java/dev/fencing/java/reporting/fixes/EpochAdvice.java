@@ -3,6 +3,7 @@ package dev.fencing.java.reporting.fixes;
 import dev.fencing.finding.Causality;
 import dev.fencing.finding.CheckResult;
 import dev.fencing.finding.Finding;
+import dev.fencing.finding.Fix;
 import dev.fencing.finding.FixKind;
 import dev.fencing.finding.Rule;
 import dev.fencing.java.program.calls.CallGraph;
@@ -22,7 +23,7 @@ import java.util.Optional;
  */
 public final class EpochAdvice {
 
-    /** The part of the advice that needs to know the application's own claims. */
+    /** The part of the advice for an application that has a claim table or a {@code @ClaimStatement} method. */
     public interface OfClaims {
 
         /** Fits the fix of a finding to the claim and the transactions of its worker. */
@@ -79,6 +80,12 @@ public final class EpochAdvice {
         return "Annotate " + method.sourceName() + " with @FencedWrite(\"" + table.name() + "\")";
     }
 
+    /** Returns a finding whose fix asks for the missing {@code @FencingEpoch}, followed by some further words. */
+    public static Finding askingForMarks(Finding finding, Fix marks, String further) {
+        String text = "If that is the claim's epoch, " + marks.text() + further;
+        return finding.advising(marks.withUsual(text)).fixedBy(FixKind.MARK_EPOCH);
+    }
+
     private Finding apply(Finding finding, Member member) {
         // The fix for a job's entity is already fitted to its method.
         Finding fitted = finding.rule() != Rule.UnfencedWrite
@@ -93,9 +100,16 @@ public final class EpochAdvice {
                 .flatMap(name -> declarations.fenced(Names.table(name)))
                 .filter(FencedTable::hasEpochColumn);
         boolean needsClaimsEpoch = finding.rule() == Rule.EpochNotFromClaim && finding.fixKind() == FixKind.TAKE_EPOCH;
-        return table.isEmpty() || needsClaimsEpoch
-                ? claims.fitted(finding, member)
-                : withFencedWrite(finding, member, table.get());
+        if (table.isPresent() && !needsClaimsEpoch) {
+            return withFencedWrite(finding, member, table.get());
+        } else if (!declarations.claims().isEmpty() || graph.module().hasClaims()) {
+            return claims.fitted(finding, member);
+        } else if (needsClaimsEpoch) {
+            return epochs.marks(epochs.at(finding, member))
+                    .map(marks -> askingForMarks(finding, marks, ""))
+                    .orElse(finding);
+        }
+        return finding;
     }
 
     /** A method that already binds an epoch needs no other method to move its statement into. */

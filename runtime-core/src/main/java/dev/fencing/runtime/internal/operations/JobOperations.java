@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an operator can do to the jobs of a lease table, on whichever instance they run. Thread-safe.
+ * What an operator can do to the jobs of a lease table, on whichever instance they run. Only {@link #run} needs the job
+ * to be declared here. Thread-safe.
  *
  * <pre>{@code
  * JobOperations.Result result = JobOperations.of(keeper).stop("daily-bonus");
