@@ -1,11 +1,11 @@
 /**
  * Follows the transactions of an application's own code: where they begin and end, which claims they have checked, and
  * which locks they hold. {@code interpreter.Interpreter} explains the method. This package has only the results that
- * the checks report, such as a {@code Gap}. *
+ * the checks report, such as a {@code Gap}.
  *
  * <p>A write is fenced if every way on which it commits has a successful check of its own claim, in the same
  * transaction. That rests on these premises. Each needs evidence, and without it the write is reported. Where a class
- * assumes something instead, as {@code claimcheck.ClaimKeys} does, it says so. *
+ * assumes something instead, as {@code claimcheck.ClaimKeys} does, it says so.
  *
  * <ol>
  *   <li>The statement locks the job's row and compares its epoch: {@code JobRowCheck}, on the SQL that
