@@ -29,9 +29,10 @@ def setUp = build + errorProne
 if (basedir.name == 'readme') {
     setUp = blocks('../README', 'Fence a Spring job', 'xml')
 } else if (hasOwnClaims) {
-    setUp = blocks('claim-tables', '1. ', 'xml') + build.findAll { it.contains('<goal>') }
+    // Their guide leaves out the runtime.
+    setUp = build.collect { it.replaceFirst(/(?s)(?<=<\/dependency>\n).*fencing-runtime-core.*/, '') }
 }
-if (basedir.name == 'takeover-test') {
+if (basedir.name in ['scheduled-jobs', 'takeover-test']) {
     setUp += blocks('takeover-test', '# ', 'xml')
 }
 assert setUp.every { it.startsWith('<dependency>') || it.startsWith('<plugin>') }
@@ -71,7 +72,8 @@ if (basedir.name == 'readme') {
     write('src/main/resources/schema.sql', '''
         CREATE TABLE jobs (id BIGINT AUTO_INCREMENT PRIMARY KEY, status VARCHAR(16), lease_expires_at TIMESTAMP WITH TIME ZONE, lease_epoch BIGINT DEFAULT 0);
         CREATE TABLE invoice (job_id BIGINT PRIMARY KEY, total BIGINT);''')
-    writeJava('test', blocks('takeover-test', 'An example', 'java')[0].trim()[0..-2] + blocks('takeover-test', 'Test the failure', 'java')[0] + '}')
+    def (test, failurePath) = blocks('takeover-test', 'A job table of your own', 'java')
+    writeJava('test', test.trim()[0..-2] + failurePath + '}')
 } else if (hasOwnClaims) {
     // ClaimGuideTest runs the guide's JPA code. This is the reference's, with the statement that guards need.
     def present = (new File(docs, 'guards.md').getText('UTF-8') =~ /`(SELECT set_config\('fencing.epoch'.*?)`/)[0][1]
@@ -83,5 +85,6 @@ if (basedir.name == 'readme') {
     blocks('scheduled-jobs', 'Spring Boot', 'java').each { writeJava('main', it) }
     write('src/test/resources/config/application.properties', blocks('scheduled-jobs', 'Spring Boot', 'properties').join())
     blocks('scheduled-jobs', 'Testing', 'java').each { writeJava('test', it) }
+    writeJava('test', blocks('takeover-test', 'A scheduled job', 'java')[0])
 }
 true

@@ -39,7 +39,6 @@ public final class HelpPage {
             "maintainers/runtime-design",
             "maintainers/soundness",
             "maven",
-            "older-upgrades",
             "operations",
             "own-lock",
             "paths",
