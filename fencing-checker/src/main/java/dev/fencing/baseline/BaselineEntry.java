@@ -129,7 +129,7 @@ public record BaselineEntry(
     }
 
     /** Returns the line at a position as an entry records it. */
-    public static String text(CharSequence source, int position) {
+    public static String text(String source, int position) {
         int at = Math.max(0, Math.min(position, source.length()));
         int start = at;
         while (start > Math.max(0, at + 1 - CONTEXT) && !isLineEnd(source.charAt(start - 1))) {
@@ -139,7 +139,7 @@ public record BaselineEntry(
         while (end < Math.min(source.length(), at + 1 + CONTEXT) && !isLineEnd(source.charAt(end))) {
             end++;
         }
-        String line = source.subSequence(start, end).toString().strip();
+        String line = source.substring(start, end).strip();
         return printable(line.length() > LONGEST_TEXT ? line.substring(0, LONGEST_TEXT) + "…" : line);
     }
 

@@ -78,7 +78,7 @@ final class DamagedText {
      */
     static Optional<UnreadPart> conflict(TextFile file, UnreadPart.Kind kind) {
         String text = file.text();
-        int start = text.startsWith("<<<<<<< ", 0) ? 0 : text.indexOf("\n<<<<<<< ", 0) + 1;
+        int start = text.startsWith("<<<<<<< ") ? 0 : text.indexOf("\n<<<<<<< ") + 1;
         if (!text.startsWith("<<<<<<< ", start)) {
             return Optional.empty();
         }

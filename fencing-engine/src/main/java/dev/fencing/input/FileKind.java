@@ -151,8 +151,8 @@ enum FileKind {
             boolean isDeployment = extension.startsWith("y")
                     && other != OTHER
                     && DEPLOYMENT_KEY.matcher(text).find();
-            boolean isChangelog = text.indexOf("ChangeLog", 0) >= 0
-                    && CHANGELOG_KEY.matcher(text).find();
+            boolean isChangelog =
+                    text.contains("ChangeLog") && CHANGELOG_KEY.matcher(text).find();
             return isChangelog ? CHANGELOG : isDeployment ? DEPLOYMENT : other;
         }
         return rootElement(text)

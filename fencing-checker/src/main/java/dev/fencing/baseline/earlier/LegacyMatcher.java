@@ -360,7 +360,7 @@ public final class LegacyMatcher {
      * builders, did not know the columns of jOOQ's Kotlin tables, and garbled emoji in Kotlin.
      */
     private static boolean wasMisread(Finding at, StatementDigest sql, String file) {
-        Predicate<String> has = text -> file.indexOf(text, 0) >= 0;
+        Predicate<String> has = file::contains;
         if (at.path().endsWith(".kt")
                 && (has.test("jooq") || file.codePoints().anyMatch(Character::isSupplementaryCodePoint))) {
             return true;

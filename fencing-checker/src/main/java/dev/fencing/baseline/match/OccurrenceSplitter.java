@@ -186,7 +186,7 @@ public final class OccurrenceSplitter {
     }
 
     /** @param otherwise the hash of version 2, which depends on no name outside Java and Kotlin */
-    private Statement statement(String table, Finding at, CharSequence source, Supplier<String> otherwise) {
+    private Statement statement(String table, Finding at, String source, Supplier<String> otherwise) {
         Optional<CodeSummary> code =
                 at.identity().code().filter(each -> !each.hash().isEmpty());
         String today = EntryHashes.of(

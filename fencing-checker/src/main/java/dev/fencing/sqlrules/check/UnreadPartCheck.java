@@ -138,8 +138,7 @@ public final class UnreadPartCheck {
      * is tried with several possible ends: its closing quote, an XML end tag, the end of its line or of the sample.
      */
     private static boolean isSql(String content, Matcher write) {
-        String sample = content.substring(write.start(), Math.min(content.length(), write.start() + SAMPLE))
-                .toString();
+        String sample = content.substring(write.start(), Math.min(content.length(), write.start() + SAMPLE));
         char before = write.start() == 0 ? ' ' : content.charAt(write.start() - 1);
         int afterTable = write.end() - write.start();
         int line = sample.indexOf('\n', afterTable);

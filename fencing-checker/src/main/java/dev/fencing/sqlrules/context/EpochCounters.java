@@ -94,7 +94,7 @@ public record EpochCounters(Set<String> names, Map<String, String> nextValues) {
                         Stream.of(table.epochColumn(), table.epochColumn().toUpperCase(Locale.ROOT)))
                 .distinct()
                 .forEach(column -> files.forEach(text -> {
-                    for (int at = text.indexOf(column, 0); at >= 0; at = text.indexOf(column, at + 1)) {
+                    for (int at = text.indexOf(column); at >= 0; at = text.indexOf(column, at + 1)) {
                         Matcher next = NEXT_VALUE.matcher(text).region(at + column.length(), text.length());
                         if (next.lookingAt()) {
                             found.accept(column, next);

@@ -79,7 +79,7 @@ public final class GuardState {
     }
 
     public static boolean mentionsGuard(String text) {
-        return text.indexOf(GuardName.PREFIX, 0) >= 0;
+        return text.contains(GuardName.PREFIX);
     }
 
     /** Returns every guard that the scripts created, including those that a later statement dropped. */

@@ -77,7 +77,7 @@ final class FlywayInJava {
     }
 
     private Stream<TextFile> mentioning(String word) {
-        return sources.stream().filter(file -> file.text().indexOf(word, 0) >= 0);
+        return sources.stream().filter(file -> file.text().contains(word));
     }
 
     /** Returns a source without its comments. */

@@ -20,6 +20,6 @@ final class FilterTokens {
     }
 
     static SqlText restore(SqlText value) {
-        return value.text().indexOf(AT_SIGN_SUBSTITUTE, 0) < 0 ? value : value.replace(HIDDEN, "@");
+        return value.text().contains(AT_SIGN_SUBSTITUTE) ? value.replace(HIDDEN, "@") : value;
     }
 }

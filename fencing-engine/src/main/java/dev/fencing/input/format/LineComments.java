@@ -32,8 +32,7 @@ public final class LineComments {
      */
     public static SqlText header(String text) {
         SqlText.Builder comments = SqlText.builder();
-        String head =
-                text.substring(0, Math.min(text.length(), HEADER_CHARACTERS)).toString();
+        String head = text.substring(0, Math.min(text.length(), HEADER_CHARACTERS));
         if (!DIRECTIVE.occursIn(head)) {
             return comments.build();
         }

@@ -83,7 +83,7 @@ final class ChangelogProperties {
     }
 
     SqlText expand(SqlText text) {
-        return text.text().indexOf("${", 0) >= 0
+        return text.text().contains("${")
                 ? text.fillIn(USE, use -> value(use.group(1).toLowerCase(Locale.ROOT)))
                 : text;
     }

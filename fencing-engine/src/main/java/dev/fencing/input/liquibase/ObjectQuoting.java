@@ -21,10 +21,8 @@ public enum ObjectQuoting {
     /** Returns the strategy of a translated {@code createTable} or {@code renameTable}; empty for other SQL. */
     public static Optional<ObjectQuoting> in(SqlText sql) {
         return Stream.of(values())
-                .filter(each -> sql.length() > each.comment().length()
-                        && sql.text()
-                                .substring(sql.length() - each.comment().length(), sql.length())
-                                .equals(each.comment()))
+                .filter(each ->
+                        sql.length() > each.comment().length() && sql.text().endsWith(each.comment()))
                 .findFirst();
     }
 

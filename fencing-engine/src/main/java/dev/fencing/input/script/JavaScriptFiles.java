@@ -46,8 +46,7 @@ public final class JavaScriptFiles {
 
     /** Returns the text without the comments that can be recognised without parsing it. */
     public static String code(TextFile file) {
-        // Unlike toString, this leaves no copy in the file.
-        String text = file.text().substring(0, file.text().length());
+        String text = file.text();
         Matcher comment = COMMENT.matcher(text).useTransparentBounds(true).useAnchoringBounds(false);
         List<String> code = new ArrayList<>();
         int kept = 0;

@@ -214,7 +214,7 @@ final class MigrationPlanner {
         List<String> texts = modules.stream()
                 .flatMap(module -> module.inputs().texts().values().stream())
                 .toList();
-        return texts.stream().anyMatch(text -> text.indexOf(MigrationTarget.HEADER.strip(), 0) >= 0)
+        return texts.stream().anyMatch(text -> text.contains(MigrationTarget.HEADER.strip()))
                 && texts.stream().noneMatch(GuardState::mentionsGuard);
     }
 

@@ -105,9 +105,7 @@ public final class AllTables {
     private static Stream<MatchResult> found(String text) {
         return Stream.concat(
                 NAMED.matcher(text).results(),
-                text.indexOf("org.jooq", 0) < 0
-                        ? Stream.empty()
-                        : GENERATED.matcher(text).results());
+                text.contains("org.jooq") ? GENERATED.matcher(text).results() : Stream.empty());
     }
 
     private static String name(MatchResult found) {

@@ -74,7 +74,6 @@ final class NamedWriteCollector {
                                     .isPresent())
                     .forEach(each -> findings.put(
                             key(each.path(), each.start(), each.table().orElse("")), each));
-            Map<String, String> texts = new HashMap<>();
             for (WriteSite site : result.sites()) {
                 Finding finding = findings.get(key(site.path(), site.start(), site.table()));
                 boolean allowed = site.status() == WriteSite.Status.ALLOWED;
@@ -83,14 +82,13 @@ final class NamedWriteCollector {
                         && text != null
                         && text.length() <= LONGEST
                         && isFencedByJob(site, declarations)) {
-                    String source = texts.computeIfAbsent(site.path(), path -> text.toString());
-                    Set<Name> names = names(module.inputs(), site, source);
+                    Set<Name> names = names(module.inputs(), site, text);
                     // A mapper's own methods are followed already.
                     if (names.size() > 1 || names.stream().anyMatch(each -> !mapperMethods.contains(each.text()))) {
                         all.add(new NamedWrite(
                                 names,
                                 finding != null ? finding : JobStatements.standingFor(site),
-                                source,
+                                text,
                                 allowed || module.overrides().excludedPaths().contains(site.path())));
                     }
                 }

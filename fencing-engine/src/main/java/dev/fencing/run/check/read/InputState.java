@@ -27,7 +27,7 @@ public record InputState(List<Object> options, Map<String, Integer> texts, List<
     public static InputState of(CheckConfig config, Inputs inputs) {
         Map<String, Integer> texts = new HashMap<>();
         inputs.unread().stream().map(UnreadPart::path).forEach(path -> texts.put(path, 0));
-        inputs.texts().forEach((path, text) -> texts.put(path, hash(text)));
+        inputs.texts().forEach((path, text) -> texts.put(path, text.hashCode()));
         return new InputState(
                 List.of(
                         config.tables(),
@@ -43,17 +43,8 @@ public record InputState(List<Object> options, Map<String, Integer> texts, List<
                         config.declaring().configured(),
                         config.declaring().unresolved()),
                 texts,
-                inputs.sql().map(each -> hash(each.text().text())).toList(),
+                inputs.sql().map(each -> each.text().text().hashCode()).toList(),
                 Set.copyOf(config.declaring().others()));
-    }
-
-    /** {@link String#hashCode} looks only at the beginning. */
-    private static int hash(String text) {
-        int hash = 0;
-        for (int i = 0; i < text.length(); i++) {
-            hash = 31 * hash + text.charAt(i);
-        }
-        return hash;
     }
 
     /** Whether a check of this state says all that a check of a later one would. */

@@ -24,7 +24,7 @@ final class JavaCallers {
                         each.name().equals(declaring.name()) || each.uses().contains(declaring.name()))
                 .flatMap(each -> sources.computeIfAbsent(each.name(), name -> read(each)).stream())
                 .anyMatch(file ->
-                        file.text().indexOf(method + "(", 0) >= 0 || file.text().indexOf("::" + method, 0) >= 0);
+                        file.text().contains(method + "(") || file.text().contains("::" + method));
     }
 
     private static List<TextFile> read(ModuleConfig module) {

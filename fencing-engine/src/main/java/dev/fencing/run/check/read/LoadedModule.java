@@ -124,7 +124,7 @@ public final class LoadedModule {
 
     /** Whether any of its sources contains this text. */
     public boolean mentions(String text) {
-        return inputs.sources().stream().anyMatch(file -> file.text().indexOf(text, 0) >= 0);
+        return inputs.sources().stream().anyMatch(file -> file.text().contains(text));
     }
 
     /** Returns the file of each top-level class, by package and file name. */

@@ -89,7 +89,7 @@ public final class TableMentions {
     }
 
     private static String withoutAnnotations(String text) {
-        return text.indexOf('@') < 0 || ANNOTATIONS.stream().allMatch(name -> text.indexOf(name, 0) < 0)
+        return text.indexOf('@') < 0 || ANNOTATIONS.stream().noneMatch(text::contains)
                 ? text
                 : SqlText.of(text).replace(ANNOTATION, "").text();
     }
