@@ -29,44 +29,8 @@ public record CodeSummary(
         List<String> callees,
         List<String> computed) {
 
-    public CodeSummary(
-            String member,
-            String hash,
-            String sql,
-            boolean opaque,
-            String operation,
-            Optional<List<CallPaths.Entry>> jobs,
-            List<String> calledJobs,
-            String epochOrigin,
-            List<String> callees) {
-        this(member, hash, sql, opaque, operation, jobs, calledJobs, epochOrigin, callees, List.of());
-    }
-
-    public CodeSummary(
-            String member,
-            String hash,
-            String sql,
-            boolean opaque,
-            String operation,
-            Optional<List<CallPaths.Entry>> jobs,
-            List<String> calledJobs) {
-        this(member, hash, sql, opaque, operation, jobs, calledJobs, "");
-    }
-
-    public CodeSummary(
-            String member,
-            String hash,
-            String sql,
-            boolean opaque,
-            String operation,
-            Optional<List<CallPaths.Entry>> jobs,
-            List<String> calledJobs,
-            String epochOrigin) {
-        this(member, hash, sql, opaque, operation, jobs, calledJobs, epochOrigin, List.of());
-    }
-
     public CodeSummary(String member, String hash, String sql, boolean opaque) {
-        this(member, hash, sql, opaque, "", Optional.empty(), List.of());
+        this(member, hash, sql, opaque, "", Optional.empty(), List.of(), "", List.of(), List.of());
     }
 
     /** Returns the summary of a statement in a mapper file, which its own text identifies. */

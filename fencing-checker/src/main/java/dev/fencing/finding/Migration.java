@@ -28,13 +28,8 @@ public record Migration(String name, List<SqlSource> texts, List<SqlSource> undo
         undoing = List.copyOf(undoing);
     }
 
-    /** Creates a migration that runs once, in order. */
-    public Migration(String name, List<SqlSource> texts, List<SqlSource> undoing) {
-        this(name, texts, undoing, Timing.IN_ORDER);
-    }
-
-    /** Creates a migration without an undo script. */
+    /** Creates a migration that runs once, in order, and has no undo script. */
     public Migration(String name, List<SqlSource> texts) {
-        this(name, texts, List.of());
+        this(name, texts, List.of(), Timing.IN_ORDER);
     }
 }

@@ -32,52 +32,19 @@ public record ClaimTable(
         HEARTBEAT
     }
 
-    /** A table that counts its claims. */
-    public ClaimTable(
-            TableName name,
-            String epochColumn,
-            String statusColumn,
-            List<String> claimedStatuses,
-            String leaseColumn,
-            List<String> declaredKey,
-            Optional<String> holderColumn,
-            LeaseKind leaseKind) {
-        this(
-                name,
-                epochColumn,
-                statusColumn,
-                claimedStatuses,
-                leaseColumn,
-                declaredKey,
-                holderColumn,
-                leaseKind,
-                false);
-    }
-
-    /** A table whose kind of lease is not declared. */
-    public ClaimTable(
-            TableName name,
-            String epochColumn,
-            String statusColumn,
-            List<String> claimedStatuses,
-            String leaseColumn,
-            List<String> declaredKey,
-            Optional<String> holderColumn) {
-        this(
-                name,
-                epochColumn,
-                statusColumn,
-                claimedStatuses,
-                leaseColumn,
-                declaredKey,
-                holderColumn,
-                LeaseKind.UNKNOWN);
-    }
-
-    /** Creates a claim table with the default key and no holder column. */
+    /** Creates a table that counts its claims, with the default key, no holder column and an unknown kind of lease. */
     public ClaimTable(
             TableName name, String epochColumn, String statusColumn, List<String> claimedStatuses, String leaseColumn) {
-        this(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, List.of(), Optional.empty());
+        this(
+                name,
+                epochColumn,
+                statusColumn,
+                claimedStatuses,
+                leaseColumn,
+                List.of(),
+                Optional.empty(),
+                LeaseKind.UNKNOWN,
+                false);
     }
 
     /** Declares that the table has no such column. An empty name means the same. */

@@ -35,19 +35,7 @@ public record FencedTable(
         }
     }
 
-    /** Creates a table that requests may write only through a non-job writer. */
-    public FencedTable(
-            TableName name,
-            String epochColumn,
-            Comparison comparison,
-            Optional<String> sequenceColumn,
-            Optional<String> repository,
-            Fence fence,
-            boolean oneJobPerRow) {
-        this(name, epochColumn, comparison, sequenceColumn, repository, fence, oneJobPerRow, false);
-    }
-
-    /** Creates a table whose rows any job may write. */
+    /** Creates a table whose rows any job may write, and a request only through a non-job writer. */
     public FencedTable(
             TableName name,
             String epochColumn,
@@ -55,7 +43,7 @@ public record FencedTable(
             Optional<String> sequenceColumn,
             Optional<String> repository,
             Fence fence) {
-        this(name, epochColumn, comparison, sequenceColumn, repository, fence, false);
+        this(name, epochColumn, comparison, sequenceColumn, repository, fence, false, false);
     }
 
     /** Creates a table that is fenced by its epoch column. */
