@@ -137,11 +137,6 @@ public record Finding(
         return with(evidence.withIndirection(indirection));
     }
 
-    /** Returns a copy with the order of statements that shows it. */
-    public Finding shownBy(Optional<Interleaving> order) {
-        return with(evidence.withOrder(order));
-    }
-
     /** Returns a copy with another place that its message names. */
     public Finding relatedTo(Optional<Interleaving.Step> place) {
         return with(evidence.withRelated(place));

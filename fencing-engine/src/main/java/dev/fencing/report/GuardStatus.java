@@ -11,8 +11,6 @@ import java.util.Optional;
  */
 public record GuardStatus(List<String> observed, List<String> lines) {
 
-    public static final GuardStatus NONE = new GuardStatus(List.of(), List.of());
-
     private static final int MAX_LISTED = 20;
 
     public GuardStatus {

@@ -70,7 +70,7 @@ class ConsoleReportTest {
                 List.of(),
                 Set.of(),
                 Overrides.NONE,
-                GuardStatus.NONE,
+                new GuardStatus(List.of(), List.of()),
                 false);
         Report report = new Report(List.of(), List.of(), List.of(), List.of(), coverage);
 

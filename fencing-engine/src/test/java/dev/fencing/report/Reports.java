@@ -32,7 +32,7 @@ final class Reports {
                 List.of(),
                 Set.of(),
                 Overrides.NONE,
-                GuardStatus.NONE,
+                new GuardStatus(List.of(), List.of()),
                 false);
     }
 

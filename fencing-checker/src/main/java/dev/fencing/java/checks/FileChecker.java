@@ -76,7 +76,7 @@ public record FileChecker(ProgramContext program, UnexplainedCalls unexplained, 
                 new MethodWrites(new DeclaredSql(program.module(), program.mapperSql()), program.summaries());
         new DeclarationCheck(program.module(), program.declarations(), program.summaries(), writes)
                 .check(file, bodies, findings);
-        new LostEditCheck(program.orm(), program.summaries(), writes, findings).check(file, bodies);
+        new LostEditCheck(program.orm(), program.summaries(), findings).check(file, bodies);
         claimTables.checkFile(file, bodies, () -> statements(bodies), sql, findings);
         evaluated.forEach(new BudgetCheck(program.demand(), findings)::check);
         DiagnosticProperties.record(() -> evaluated.stream()

@@ -357,7 +357,7 @@ record RejectedJobWrite(
         Wording wording = declared.wording();
         return Advice.of("")
                 .appendCode(language ->
-                        language.nonJobWriter(wording.table(protocol.table().name()), false))
+                        language.nonJobWriter(wording.table(protocol.table().name())))
                 .keyed("operator", needsNoEnding)
                 .append(needsNoEnding ? "." : ", and also set " + ending() + ", which stops a running worker.");
     }

@@ -11,14 +11,14 @@ public enum Language {
         return path.endsWith(".kt") ? KOTLIN : JAVA;
     }
 
-    public String nonJobWriter(String table, boolean background) {
-        return nonJobWriter(List.of(table), background);
+    public String nonJobWriter(String table) {
+        return nonJobWriter(List.of(table));
     }
 
-    public String nonJobWriter(List<String> tables, boolean background) {
+    public String nonJobWriter(List<String> tables) {
         String names = "\"" + String.join("\", \"", tables) + "\"";
         return "@NonJobWriter(tables = " + (this == JAVA && tables.size() > 1 ? "{" + names + "}" : array(names))
-                + ", reason = \"…\"" + (background ? ", background = true)" : ")");
+                + ", reason = \"…\")";
     }
 
     /** Returns an array of one element in an annotation. */

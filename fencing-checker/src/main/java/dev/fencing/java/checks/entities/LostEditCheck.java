@@ -22,7 +22,6 @@ import dev.fencing.java.program.resolve.NameIndex.Mention;
 import dev.fencing.java.program.resolve.ProgramIndex;
 import dev.fencing.java.program.resolve.ProgramIndex.Known;
 import dev.fencing.java.reporting.file.FileFindings;
-import dev.fencing.java.reporting.file.MethodWrites;
 import dev.fencing.java.reporting.fixes.OrmMessages;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.SourceFile;
@@ -41,7 +40,7 @@ import java.util.stream.Stream;
  * bins.findById(id).get().label = text; // no @DynamicUpdate: the level that a job has just stored is overwritten
  * }</pre>
  */
-public record LostEditCheck(OrmAnalysis orm, MethodSummaries summaries, MethodWrites writes, FileFindings findings) {
+public record LostEditCheck(OrmAnalysis orm, MethodSummaries summaries, FileFindings findings) {
 
     public void check(SourceFile file, List<MethodState> bodies) {
         if (!orm.isNeeded() || orm.entities().all().isEmpty()) {

@@ -211,7 +211,7 @@ public final class ClaimAdvice implements EpochAdvice.OfClaims {
         if (facts.isOfReaper(member) && facts.around(member).stream().noneMatch(facts::hasEpoch)) {
             return finding.advising(
                     "The scheduled method that runs this claims no job. If it is no worker, and a late run does no harm, give that method "
-                            + PathMessages.language(member).nonJobWriter(tablesOf(finding), false) + ".");
+                            + PathMessages.language(member).nonJobWriter(tablesOf(finding)) + ".");
         }
         boolean hasTransaction = facts.mayBeInTransaction(member)
                 || facts.around(member).stream().anyMatch(facts::begins);

@@ -355,7 +355,7 @@ final class JobEntityFixes {
     }
 
     private String nonJobWriter() {
-        return PathMessages.language(member).nonJobWriter(table.name().toString(), false);
+        return PathMessages.language(member).nonJobWriter(table.name().toString());
     }
 
     private String value() {

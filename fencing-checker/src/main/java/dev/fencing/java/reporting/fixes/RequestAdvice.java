@@ -49,7 +49,7 @@ public record RequestAdvice(CallGraph graph, Declarations declarations) {
 
     private String advice(Finding finding, Member member, List<FencedTable> tables) {
         String annotation = PathMessages.language(member)
-                .nonJobWriter(tables.size() == 1 ? tables.get(0).name().toString() : "…", false);
+                .nonJobWriter(tables.size() == 1 ? tables.get(0).name().toString() : "…");
         return finding.rule() == Rule.UnfencedWrite
                 ? Names.capitalize(
                                 new WriterAdvice(graph, PathMessages.language(member)).inPlace(member, tables.get(0)))

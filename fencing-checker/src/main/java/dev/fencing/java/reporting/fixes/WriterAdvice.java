@@ -37,7 +37,7 @@ public final class WriterAdvice {
         return isWriter(member)
                 ? extend(member, tables)
                 : "annotate " + (member.method().isPrivate() ? "its class" : member.sourceName()) + " with "
-                        + language.nonJobWriter(tables, false);
+                        + language.nonJobWriter(tables);
     }
 
     /** Whether the annotation may be suggested for a method. */
@@ -71,7 +71,7 @@ public final class WriterAdvice {
         }
         return candidates.isEmpty()
                 ? "move the write to a public method of another bean, and annotate that with "
-                        + language.nonJobWriter(tables, false) + "."
+                        + language.nonJobWriter(tables) + "."
                 : on(candidates.get(0), reach, tables);
     }
 
@@ -79,7 +79,7 @@ public final class WriterAdvice {
     String on(Member member, Reach reach, List<String> tables) {
         return isWriter(member) && !reach.isCovered()
                 ? extend(member, tables) + "."
-                : "annotate " + member.sourceName() + " with " + language.nonJobWriter(tables, false) + ".";
+                : "annotate " + member.sourceName() + " with " + language.nonJobWriter(tables) + ".";
     }
 
     /** Whether the table depends on a type argument, so that the method serves other tables too. */
