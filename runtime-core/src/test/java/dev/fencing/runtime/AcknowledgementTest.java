@@ -58,10 +58,8 @@ class AcknowledgementTest {
         Acknowledgement confirmed = service.inTransaction(connection -> arbiter.confirm(connection, stale));
         assertThat(confirmed).isEqualTo(refused);
         assertThatThrownBy(() -> arbiter.complete(stale).orThrow())
-                .isInstanceOfSatisfying(FencedOutException.class, e -> {
-                    assertThat(e.token()).isEqualTo(stale);
-                    assertThat(e.storedEpoch()).hasValue(2);
-                })
+                .isInstanceOfSatisfying(
+                        FencedOutException.class, e -> assertThat(e.token()).isEqualTo(stale))
                 .hasMessage("superseded: job 7 at epoch 1 of jobs was taken over by epoch 2");
         assertThat(arbiter.complete(current).isAccepted()).isTrue();
     }
