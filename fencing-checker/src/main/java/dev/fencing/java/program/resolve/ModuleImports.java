@@ -18,10 +18,6 @@ final class ModuleImports {
 
     /** {@code types} holds the types among the sources. */
     static Stream<String> packages(String module, Set<String> types) {
-        // Every Java version that has module imports includes java.base in java.se; this JDK may be older.
-        if (module.equals("java.se")) {
-            return Stream.concat(exported("java.base"), exported(module));
-        }
         return JDK.find(module).isPresent() ? exported(module) : namedLike(module, types);
     }
 
