@@ -75,7 +75,8 @@ public final class OwnTransactions {
     }
 
     /**
-     * Words the finding for such a path that is not proved.
+     * Words the finding for a path that a claim check is {@linkplain #areMeantToFence meant to fence}, but for which
+     * that is not proved.
      *
      * @param at the finding, so far only with its place
      * @param calls the words that name the calls on the path

@@ -228,10 +228,12 @@ public final class MigrationCheck {
 
     /** Returns the warning for an old write that would be this error if it were new. */
     private static Optional<Finding> doubted(Finding finding, Map<String, Overtaking> doubts) {
+        if (finding.defaultSeverity() != Severity.ERROR) {
+            return Optional.empty();
+        }
         return finding.table()
                 .map(table -> Optional.ofNullable(doubts.get(table)))
                 .orElseGet(() -> doubts.values().stream().findFirst())
-                .filter(any -> finding.defaultSeverity() == Severity.ERROR)
                 .map(why -> finding.as(Rule.UnverifiableMigration)
                         .saying(
                                 "This write"

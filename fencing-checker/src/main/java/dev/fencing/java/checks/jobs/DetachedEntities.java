@@ -76,14 +76,19 @@ record DetachedEntities(OrmAnalysis orm, WritingCode effects, ClaimAnalysis clai
         return syntax.nodes(Statement.Block.class)
                 .filter(block -> block.span().contains(change.span()))
                 .flatMap(block -> block.statements().stream())
-                .flatMap(each -> each instanceof Statement.If test
-                        ? Trees.find(test.condition(), Expression.Call.class)
-                        : each instanceof Statement.Run || each instanceof Statement.Local
-                                ? Trees.find(each, Expression.Call.class)
-                                : Stream.empty())
+                .flatMap(DetachedEntities::unconditionalCalls)
                 .anyMatch(call -> loaded <= call.span().start()
                         && call.span().end() < change.span().start()
                         && detaches(body, call, object));
+    }
+
+    /** Returns the calls of a statement, without those in its branches and loops. */
+    private static Stream<Expression.Call> unconditionalCalls(Statement statement) {
+        return switch (statement) {
+            case Statement.If test -> Trees.find(test.condition(), Expression.Call.class);
+            case Statement.Run _, Statement.Local _ -> Trees.find(statement, Expression.Call.class);
+            default -> Stream.empty();
+        };
     }
 
     private static boolean detaches(TypedBody body, Expression.Call call, Expression object) {

@@ -170,21 +170,21 @@ public final class JobStartCheck {
         if (jobs.canBeProxied(job)) {
             return;
         }
-        // A write that has paths is reported by them. Without Spring, the annotation merely does nothing.
-        boolean isWarning =
-                SpringPresence.of(graph).isAbsent(job) || !paths.tables(job).isEmpty();
         String message = "No proxy can intercept the @FencedJob " + job.sourceName() + ", so it never takes its lease";
         String fix = OrmMessages.allowProxy(job, graph);
-        Set<FencedTable> tables = isWarning ? Set.of() : withPredicate(job);
-        if (!isWarning && tables.isEmpty() && !jobs.isOfMigration(job)) {
-            // The runtime refuses such a bean, so the application does not start.
-            findings.put(new Problem(Rule.UnproxiedJob, annotation.span(), message + ".", fix)
-                    .severe()
-                    .in(job.in().file()));
-        } else {
-            new JobProblem(job, Rule.UnproxiedJob, annotation.span(), message, fix)
-                    .report(tables, ". It writes", findings);
+        Problem warning = new Problem(Rule.UnproxiedJob, annotation.span(), message + ".", fix);
+        // A write that has paths is reported by them. Without Spring, the annotation merely does nothing.
+        if (SpringPresence.of(graph).isAbsent(job) || !paths.tables(job).isEmpty()) {
+            findings.put(warning.in(job.in().file()));
+            return;
         }
+        Set<FencedTable> tables = withPredicate(job);
+        if (tables.isEmpty() && !jobs.isOfMigration(job)) {
+            // The runtime refuses such a bean, so the application does not start.
+            findings.put(warning.severe().in(job.in().file()));
+            return;
+        }
+        new JobProblem(job, Rule.UnproxiedJob, annotation.span(), message, fix).report(tables, ". It writes", findings);
     }
 
     private Problem inTransaction(TypedBody body, Expression.Call call, Opener opener, Start start) {

@@ -54,7 +54,10 @@ final class LostWorkCheck {
                 .map(problem -> job.isListener(graph) ? problem.severe() : problem);
     }
 
-    /** A job that states SKIP or STAND_BY has accepted that calls are dropped. One that waits has not. */
+    /**
+     * Whether a call may be dropped without the user having asked for that. A job that states SKIP or STAND_BY has
+     * accepted it. One that omits ifTaken, or waits and has a minInterval, has not.
+     */
     private static boolean skipsUnasked(JobSettings job) {
         return job.maySkip() && (job.omitsIfTaken() || !job.skipsAtOnce());
     }

@@ -47,22 +47,31 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OtherDatabaseCheck {
 
+    /** How sure it is that a write goes to another pool. */
+    private enum Certainty {
+        CERTAIN,
+        /** The code sets a routing key. Its pool is unknown, but the finding is an error. */
+        ROUTED,
+        /** The finding is only a warning. */
+        POSSIBLE
+    }
+
     /** The code that chooses another pool. The allowances of {@code member} apply to it. */
-    private record Cause(Member member, String file, Span at, String subject, boolean isCertain, boolean isRoutingKey) {
-        static Cause possible(Member member, Span at, String subject) {
-            return new Cause(member, member.in().file().path(), at, subject, false, false);
+    private record Cause(Member member, String file, Span at, String subject, Certainty certainty) {
+        static Cause in(Member member, Span at, String subject, Certainty certainty) {
+            return new Cause(member, member.in().file().path(), at, subject, certainty);
         }
 
-        static Cause routingKey(Member member, Span at) {
-            return new Cause(member, member.in().file().path(), at, "This routing key", false, true);
+        boolean isCertain() {
+            return certainty == Certainty.CERTAIN;
         }
 
         Cause atCall(Member job, Span call) {
-            return new Cause(job, job.in().file().path(), call, "This call", false, isRoutingKey);
+            return in(job, call, "This call", certainty).uncertain();
         }
 
         Cause uncertain() {
-            return new Cause(member, file, at, subject, false, isRoutingKey);
+            return isCertain() ? new Cause(member, file, at, subject, Certainty.POSSIBLE) : this;
         }
     }
 
@@ -113,7 +122,7 @@ public final class OtherDatabaseCheck {
                         + " a write of the fenced table " + table + " to another pool than that of the lease of "
                         + each.job().sourceName() + ". A lease fences only its own database.";
                 String fix = "Use the epoch predicate for " + table + ", which needs no lease in its database.";
-                if (cause.isRoutingKey()) {
+                if (cause.certainty() == Certainty.ROUTED) {
                     findings.addSevere(cause.member(), each.rule(), cause.at(), table, message, fix);
                 } else {
                     findings.add(cause.member(), each.rule(), cause.at(), table, message, fix);
@@ -221,7 +230,7 @@ public final class OtherDatabaseCheck {
         return changes.stream()
                 .filter(each -> !keys.isDefault(each, visit.leasePool()))
                 .map(RoutingKeys.Change::call)
-                .map(call -> Cause.routingKey(call.member(), call.at().span()))
+                .map(call -> Cause.in(call.member(), call.at().span(), "This routing key", Certainty.ROUTED))
                 .findFirst();
     }
 
@@ -242,8 +251,7 @@ public final class OtherDatabaseCheck {
                 selection.in().file().path(),
                 selection.annotation().span(),
                 "This annotation",
-                isCertain,
-                false));
+                isCertain ? Certainty.CERTAIN : Certainty.POSSIBLE));
     }
 
     /**
@@ -286,7 +294,8 @@ public final class OtherDatabaseCheck {
     private Optional<Cause> ofFactory(PathStep step) {
         return factories(step)
                 .filter(each -> each.isOnOtherPool() != UncertainMatch.NEVER)
-                .map(each -> Cause.possible(Member.initializers(each.in()), each.at(), "The factory " + each.name()))
+                .map(each -> Cause.in(
+                        Member.initializers(each.in()), each.at(), "The factory " + each.name(), Certainty.POSSIBLE))
                 .findFirst();
     }
 

@@ -6,8 +6,9 @@ import dev.fencing.java.values.strings.Expansion;
 import java.util.List;
 
 /**
- * Takes back the excuse of a file's captions if that file executes a string of unknown origin, which may be one of
- * them. An example is {@code jdbc.update(step.title())}, where a list of steps holds the statements.
+ * A caption, such as a title or a log message, is not checked as SQL. This class has the captions of a file checked
+ * after all if that file executes a string of unknown origin, which may be one of them. An example is
+ * {@code jdbc.update(step.title())}, where a list of steps holds the statements.
  */
 public final class ExecutedMessages {
 

@@ -81,7 +81,10 @@ final class BeanSources {
         return of(selected).isEmpty() || leadsElsewhere(selected.beans());
     }
 
-    /** The code of these beans is no origin of Boot's, because it says nothing about the transactions of that one. */
+    /**
+     * Whether any of these beans may be on another pool. For a bean that Boot builds on them, only this answer counts:
+     * their code says nothing about that bean's transactions.
+     */
     boolean leadsElsewhere(List<Bean> beans) {
         // The first entry ends a cycle of beans.
         if (isOnOtherPool.putIfAbsent(beans, false) == null) {

@@ -67,16 +67,10 @@ public record Usages(ProgramIndex module) {
     /** Nearly all uses of a field are reads, which need not be resolved if only its changes are wanted. */
     private Stream<Mention> accesses(KnownField field, boolean onlyChanges) {
         String name = field.field().name();
+        // The stream is lazy, so that a caller who stops in the field's own file causes no search of the others.
         Stream<Mention> others = field.field().isPrivate()
                 ? Stream.empty()
-                : Stream.of(name)
-                        .map(key -> module.shared(
-                                Namesakes.class, name + " " + onlyChanges, () -> namesakes(name, onlyChanges)))
-                        .flatMap(all ->
-                                TypeIndex.select(
-                                        all.uses(),
-                                        all.byOwner().related(field.in().type().qualifiedName()))
-                                        .stream());
+                : Stream.of(field).flatMap(each -> possibleAccesses(each, onlyChanges));
         return ownFileFirst(name, field.in(), others)
                 .filter(this::mayBeField)
                 .filter(use -> types(use)
@@ -84,6 +78,14 @@ public record Usages(ProgramIndex module) {
                         .map(found -> found.in().isSame(field.in()))
                         .orElseGet(() -> field.field().isPrivate()
                                 || types(use).owners(use.at()).isEmpty()));
+    }
+
+    /** Returns the uses of a field's name in all files, without those that are known to mean an unrelated class's. */
+    private Stream<Mention> possibleAccesses(KnownField field, boolean onlyChanges) {
+        String name = field.field().name();
+        Namesakes all = module.shared(Namesakes.class, name + " " + onlyChanges, () -> namesakes(name, onlyChanges));
+        String owner = field.in().type().qualifiedName();
+        return TypeIndex.select(all.uses(), all.byOwner().related(owner)).stream();
     }
 
     private Namesakes namesakes(String name, boolean onlyChanges) {

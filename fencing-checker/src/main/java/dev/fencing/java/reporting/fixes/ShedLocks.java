@@ -217,11 +217,14 @@ final class ShedLocks {
                     : graph.arguments(name.member(), position)
                             .filter(each -> code.contains(each.member()))
                             .toList();
-            Optional<String> value = constant(name).filter(any -> !mayBeOverridden(name));
-            if (value.isEmpty() && sources.isEmpty()) {
+            Optional<String> value = constant(name);
+            if (value.isPresent() && !mayBeOverridden(name)) {
+                values.add(value.get());
+            } else if (sources.isEmpty()) {
                 return Optional.empty();
+            } else {
+                sources.forEach(pending::add);
             }
-            value.ifPresentOrElse(values::add, () -> sources.forEach(pending::add));
         }
         return values.size() == 1 ? values.stream().findAny() : Optional.empty();
     }

@@ -189,16 +189,14 @@ public final class NameClaimer {
     private Attempt readThenClaim(ClaimRequest wanted, Duration lease) throws SQLException {
         JobId name = wanted.job().orElseThrow();
         LeaseRow row = read(name);
-        boolean isFree = !row.isUnfinished() && row.state() != LeaseRow.State.HELD;
         boolean isDue = (row.state() != LeaseRow.State.POSTPONED && !row.isInInterval())
                 || wanted.earlyAt().equals(OptionalLong.of(row.epoch()));
-        if (row.isPaused()
-                || !isDue
-                || isDone(wanted.tick(), row)
-                || (!row.isUnfinished() && (!isFree || wanted.isResuming()))) {
+        boolean isHeld = !row.isUnfinished() && row.state() == LeaseRow.State.HELD;
+        boolean hasNothingToResume = wanted.isResuming() && !row.isUnfinished();
+        if (row.isPaused() || !isDue || isDone(wanted.tick(), row) || isHeld || hasNothingToResume) {
             return new Attempt(Optional.empty(), Optional.of(row));
         }
-        if (isFree) {
+        if (!row.isUnfinished()) {
             return new Attempt(
                     row.state() == LeaseRow.State.ABSENT ? create(wanted, lease) : claimFree(wanted, lease),
                     Optional.empty());

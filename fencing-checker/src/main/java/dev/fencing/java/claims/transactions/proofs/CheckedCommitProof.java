@@ -424,7 +424,10 @@ public final class CheckedCommitProof implements Paths.ClaimChecks {
                 && operands(member).mayMixAnywhere();
     }
 
-    /** Returns the unproved writes below an expression. A proof that cannot succeed is not run, and so meets none. */
+    /**
+     * Returns the unproved writes below an expression. If no lock can protect them, these are all its writes, and the
+     * interpreter need not run.
+     */
     private List<Site> open(Member member, Expression code, FencedTable table) {
         if (locks.mayProtectWriteOf(member)) {
             return unproved(member, code, table);
