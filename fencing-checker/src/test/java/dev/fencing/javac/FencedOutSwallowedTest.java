@@ -31,6 +31,42 @@ final class FencedOutSwallowedTest {
     }
 
     @Test
+    void theFixGivesAnUnnamedExceptionAName() {
+        Compiling.with(FencedOutSwallowed.class)
+                .addSourceLines("A.java", Compiling.inA("""
+                        @FencedWrite("inventory")
+                        void clear(FencingToken token) {
+                          if (jdbc.update("DELETE FROM inventory WHERE writer_epoch < ?", token.epoch()) == 0) {
+                            throw new IllegalStateException();
+                          }
+                        }
+
+                        void catchesIt(FencingToken token) {
+                          for (int shelf = 0; shelf < 9; shelf++) {
+                            try {
+                              clear(token);
+                            // BUG: Diagnostic contains: fix: Name the exception, and rethrow it.
+                            } catch (IllegalStateException _) {
+                              continue;
+                            }
+                          }
+                        }
+
+                        void catchesAll(FencingToken token) {
+                          for (int shelf = 0; shelf < 9; shelf++) {
+                            try {
+                              clear(token);
+                            // BUG: Diagnostic contains: catch (IllegalStateException e) { throw e; }
+                            } catch (RuntimeException _) {
+                              continue;
+                            }
+                          }
+                        }
+                        """))
+                .doTest();
+    }
+
+    @Test
     void endsTheExecution() {
         Compiling.with(FencedOutSwallowed.class)
                 .addSourceLines("A.java", Compiling.inA("""

@@ -95,7 +95,9 @@ public final class IgnoredResultCheck {
                 swallowed(
                                 defect,
                                 "The worker catches the exception of a rejected write and continues without its claim.",
-                                "Rethrow " + defect.name() + ".")
+                                hasVariable(defect)
+                                        ? "Rethrow " + defect.name() + "."
+                                        : "Name the exception, and rethrow it.")
                         .fixedBy(FixKind.STOP_JOB);
             case CAUGHT_WITH_OTHERS ->
                 swallowed(
@@ -127,7 +129,13 @@ public final class IgnoredResultCheck {
         }
         // A lease that lapses also ends the execution, with a sibling of FencedOutException.
         String type = Exceptions.isFencedOut(defect.other()) ? "ExecutionCancelledException" : defect.other();
-        return "Add before it: catch (" + type + " " + defect.name() + ") { throw " + defect.name() + "; }";
+        String name = hasVariable(defect) ? defect.name() : "e";
+        return "Add before it: catch (" + type + " " + name + ") { throw " + name + "; }";
+    }
+
+    /** In {@code catch (Exception _)}, JavaParser gives the variable the name {@code _}, and javac an empty one. */
+    private static boolean hasVariable(Defect caught) {
+        return !caught.name().isEmpty() && !caught.name().equals("_");
     }
 
     private static Problem swallowed(Defect defect, String message, String fix) {
