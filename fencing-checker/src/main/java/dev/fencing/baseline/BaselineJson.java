@@ -25,7 +25,13 @@ final class BaselineJson {
     private static final Pattern LOST_COMMA = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|(})(?=\\s*+\\{)");
 
     /** The parts of Jackson's messages that name its own state and settings. */
-    private static final String PARSER_DETAILS = " \\((?:start marker at|for \\w+ starting at) .*|, from `[^`]*`";
+    private static final Pattern PARSER_DETAILS = Pattern.compile(String.join(
+            "|",
+            " \\((?:start marker at|for \\w+ starting at) .*",
+            " in VALUE_[A-Z_]++",
+            ", from `[^`]*`",
+            " \\((?:not recognized as one since|consider enabling) .*",
+            ": (?:enable|[\\w ]+ require enabling) `.*"));
 
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -51,7 +57,7 @@ final class BaselineJson {
         } catch (JacksonException malformed) {
             TokenStreamLocation at = malformed.getLocation();
             throw new IllegalArgumentException(
-                    malformed.getOriginalMessage().replaceFirst(PARSER_DETAILS, "")
+                    PARSER_DETAILS.matcher(malformed.getOriginalMessage()).replaceFirst("")
                             + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()),
                     malformed);
         }

@@ -12,6 +12,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -59,5 +60,19 @@ class BaselineJsonTest {
     void errorsNameTheLine(String rest) {
         assertThatThrownBy(() -> BaselineFile.read("{\"version\": 2, \"findings\":\n" + rest))
                 .hasMessageContaining("at line 2, column ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            /* old */ []} | Unexpected character ('/' (code 47)): maybe a (non-standard) comment?
+            [NaN]}        | Non-standard token 'NaN'
+            [+1]}         | JSON spec does not allow numbers to have plus signs
+            [0x1]}        | Unexpected character ('x' (code 120))
+            [\036]}       | is allowed between tokens
+            [{"path": "a  | Unexpected end-of-input
+            """)
+    void errorsNameTheCauseAndNoSettingOfTheParser(String rest, String cause) {
+        assertThatThrownBy(() -> BaselineFile.read("{\"version\": 2, \"findings\":\n" + rest))
+                .hasMessageContaining(cause + " at line 2, column ");
     }
 }
