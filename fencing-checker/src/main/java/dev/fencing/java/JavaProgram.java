@@ -2,6 +2,7 @@ package dev.fencing.java;
 
 import dev.fencing.java.flow.evaluation.FieldValues;
 import dev.fencing.java.jobs.execution.RuntimePresence;
+import dev.fencing.java.jobs.execution.XmlPools;
 import dev.fencing.java.jobs.paths.DynamicPools;
 import dev.fencing.java.jobs.spring.OpenInView;
 import dev.fencing.java.libraries.DataSources;
@@ -86,6 +87,7 @@ public final class JavaProgram {
         NameFacts.of(index).applyTo(copy);
         OpenInView.of(index).applyTo(copy);
         DynamicPools.of(index).applyTo(copy);
+        XmlPools.of(index).applyTo(copy);
         RuntimePresence.of(index).applyTo(copy);
         AbsentTables.of(index).applyTo(copy);
         return new JavaProgram(copy);

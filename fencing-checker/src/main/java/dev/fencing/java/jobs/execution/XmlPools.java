@@ -11,7 +11,7 @@ public record XmlPools(Set<String> names) {
         module.shared(XmlPools.class, "", () -> this);
     }
 
-    static XmlPools of(ProgramIndex module) {
+    public static XmlPools of(ProgramIndex module) {
         return module.shared(XmlPools.class, "", () -> new XmlPools(Set.of()));
     }
 }
