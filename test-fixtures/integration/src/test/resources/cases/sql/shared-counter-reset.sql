@@ -15,6 +15,9 @@ ALTER SEQUENCE job_epoch INCREMENT BY -1;
 SELECT setval('job_epoch', 1, false);
 
 -- expect: EpochCounterReset
+SELECT setval('job_epoch', 1);
+
+-- expect: EpochCounterReset
 SELECT pg_catalog.setval('public.job_epoch'::regclass, currval('job_epoch') - 10);
 
 -- expect: EpochCounterReset
@@ -52,6 +55,9 @@ SELECT setval('job_epoch', nextval('job_epoch') + 1000000);
 
 -- expect: none
 SELECT setval('job_epoch', (SELECT max(lease_epoch) FROM jobs));
+
+-- expect: none
+SELECT setval('job_epoch', last_value) FROM job_epoch;
 
 -- expect: none
 UPDATE job_epoch SET epoch = epoch + 1;

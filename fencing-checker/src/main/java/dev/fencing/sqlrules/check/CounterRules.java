@@ -122,7 +122,7 @@ final class CounterRules {
     private void checkSetValue(Step step, TokenCursor code) {
         for (int i = 0; i < code.size(); i++) {
             if (code.is(i, "SETVAL") && code.is(i + 1, "(") && code.isKind(i + 2, TokenKind.STRING)) {
-                List<Tokens> arguments = code.split(i + 2, Math.min(code.size(), code.groupEnd(i + 1)) - 1);
+                List<Tokens> arguments = code.split(i + 2, code.closing(i + 1));
                 if (arguments.size() > 1 && mayLower(arguments.get(1))) {
                     TableName.parse(code.get(i + 2).value()).ifPresent(counter -> add(step, counter, "may set back"));
                 }
