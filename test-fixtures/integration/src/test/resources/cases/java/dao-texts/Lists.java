@@ -14,6 +14,12 @@ class Lists {
 
     private static final Logger LOG = Logger.getLogger("lists");
 
+    // expect: none
+    private static final List<String> TIDY = List.of("DELETE FROM request", "DELETE FROM note");
+
+    // expect: UnfencedWrite
+    private static final List<String> EMPTY = List.of("DELETE FROM request", "DELETE FROM inventory");
+
     private final JdbcTemplate jdbc;
 
     Lists(JdbcTemplate jdbc) {
@@ -82,6 +88,11 @@ class Lists {
         statements.forEach(jdbc::execute);
         statements.forEach(sql -> jdbc.execute(sql));
         jdbc.batchUpdate(statements.toArray(new String[0]));
+    }
+
+    void constantStatements() {
+        jdbc.batchUpdate(TIDY.toArray(String[]::new));
+        jdbc.batchUpdate(EMPTY.toArray(String[]::new));
     }
 
     void search(String sku) {
