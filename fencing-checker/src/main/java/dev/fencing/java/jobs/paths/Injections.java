@@ -70,7 +70,9 @@ record Injections(CallGraph graph, BeanSelection selection) {
         boolean isCalledBySpring = isAnnotated
                 || methods.contains(member)
                 || (member.isConstructor() && isOnlyConstructorOfComponent(member));
-        if (!isCalledBySpring && !graph.callers(member).isEmpty()) {
+        boolean isCalledBySources =
+                !graph.callers(member).isEmpty() || !graph.delegations(member).isEmpty();
+        if (!isCalledBySpring && isCalledBySources) {
             return List.of();
         }
         String name = Names.hasAnnotation(onMethod, DataSources::injectsByName)

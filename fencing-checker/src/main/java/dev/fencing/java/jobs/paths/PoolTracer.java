@@ -28,6 +28,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,8 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
 
     /** The values that a field is given, which all writes through it ask for. */
     private record Assigned(List<Mention> values) {}
+
+    private record Executed(IdentityHashMap<Expression.Call, Boolean> isOnOtherPool) {}
 
     public static PoolTracer of(CallGraph graph) {
         return graph.module()
@@ -93,7 +96,8 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
             // A subclass of a template may override the method, but it has the pool of the object that is called.
             boolean isOfClient = overridesClient(callees);
             if ((callees.isEmpty() || isOfClient)
-                    && (isOtherPool(executor) || SessionFactories.of(graph).isOnOtherPool(body.owner(each)))) {
+                    && (executesOnOtherPool(each, executor)
+                            || SessionFactories.of(graph).isOnOtherPool(body.owner(each)))) {
                 return Optional.of(executor);
             }
             for (Member helper : callees) {
@@ -108,6 +112,17 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
             }
         }
         return Optional.empty();
+    }
+
+    /** All callers of a helper ask about the same call, and its trace may visit each subclass of the helper's class. */
+    private boolean executesOnOtherPool(Expression.Call call, Mention executor) {
+        if (self.isPresent()) {
+            return isOtherPool(executor);
+        }
+        return graph.module()
+                .shared(Executed.class, "", () -> new Executed(new IdentityHashMap<>()))
+                .isOnOtherPool()
+                .computeIfAbsent(call, _ -> isOtherPool(executor));
     }
 
     private boolean overridesClient(List<Member> callees) {
@@ -182,6 +197,7 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
 
     private Optional<Mention> traceToOtherPool(Mention start, Consumer<Mention> origins) {
         Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
+        TracedObjects objects = new TracedObjects(graph, start.member(), self);
         for (Mention next : pending) {
             Optional<Stream<Mention>> sources = sources(next);
             if (sources.isEmpty()) {
@@ -189,6 +205,8 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
             }
             origins.accept(next);
             sources.get().forEach(pending::add);
+            objects.addOwnerOf(next);
+            objects.passedByConstructors(next).forEach(pending::add);
         }
         return Optional.empty();
     }
