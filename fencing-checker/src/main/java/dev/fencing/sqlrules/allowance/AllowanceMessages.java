@@ -37,7 +37,9 @@ public final class AllowanceMessages {
             case INVALID_DATE -> "The allowance has the invalid expiry date \"" + defect.value() + "\"";
             case NO_TABLE -> "The allowance names no table";
             case UNDECLARED_TABLE -> "The allowance names the undeclared table " + defect.value();
-            case NO_REASON -> "The allowance for " + tables + " gives no reason";
+            case NO_REASON ->
+                "The allowance for " + tables
+                        + (terms.reason().isBlank() ? " gives no reason" : " has a placeholder instead of a reason");
             case EXPIRED -> "The allowance for " + tables + " expired on " + defect.value();
         };
     }

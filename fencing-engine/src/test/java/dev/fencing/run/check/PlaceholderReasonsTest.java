@@ -40,4 +40,14 @@ final class PlaceholderReasonsTest extends CheckedFolder {
 
         assertThat(invalid).hasSize(isValid ? 0 : 4);
     }
+
+    @ParameterizedTest
+    @CsvSource({"because <reason>, has a placeholder instead of a reason", "'', gives no reason"})
+    void theMessageTellsAPlaceholderFromAMissingReason(String ending, String message) throws IOException {
+        write("db/V1__clear.sql", "-- fencing:allow inventory " + ending + "\n" + STALE);
+
+        assertThat(config().check().findings())
+                .singleElement()
+                .satisfies(each -> assertThat(each.finding().message()).contains(message));
+    }
 }
