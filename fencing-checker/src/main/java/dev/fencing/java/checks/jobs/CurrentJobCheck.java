@@ -255,8 +255,8 @@ record CurrentJobCheck(CallGraph graph) {
         Fix fix = isRequest
                 ? Fix.of("Give the request a @NonJobWriter method that leaves the epoch column unchanged.")
                 : new JobAdvice(graph).takeLease(start);
+        // UnverifiableEpoch stays a warning here: without a job, the code throws before it has an epoch to write with.
         return new Problem(rule, call.span(), start.sourceName() + effect, fix.text())
-                .severe()
                 .in(member.in().file())
                 .withFix(FixKind.GET_CLAIM, fix);
     }
