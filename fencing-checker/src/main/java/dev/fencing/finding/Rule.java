@@ -73,7 +73,8 @@ public enum Rule {
     /** Whether only its {@link FaultKind#SEVERE} findings are errors, and the others warnings. */
     public boolean hasWarnings() {
         return switch (this) {
-            case LostWork,
+            case JobInTransaction,
+                    LostWork,
                     MutableFencedEntity,
                     UnknownEntryPoint,
                     UnlockedRead,

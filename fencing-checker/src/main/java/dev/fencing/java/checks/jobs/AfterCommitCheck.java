@@ -54,7 +54,7 @@ record AfterCommitCheck(CallGraph graph, JobStarts starts, SpringModel spring) {
                 + start.member().sourceName();
         String message = job + " starts after a commit, while that transaction is still bound to the thread."
                 + " It throws IllegalStateException, and its work is lost.";
-        return new Problem(Rule.JobInTransaction, at, message, fix(start));
+        return new Problem(Rule.JobInTransaction, at, message, fix(start)).severe();
     }
 
     String fix(Start start) {

@@ -27,6 +27,7 @@ import dev.fencing.java.reporting.fixes.Initiators;
 import dev.fencing.java.reporting.fixes.JobAdvice;
 import dev.fencing.java.reporting.fixes.PathMessages;
 import dev.fencing.java.syntax.scope.BodySyntax;
+import dev.fencing.java.syntax.scope.BranchPositions;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Statement;
 import dev.fencing.java.syntax.tree.Trees;
@@ -58,7 +59,7 @@ record CurrentJobCheck(CallGraph graph) {
             if (asksForJob(body, call)
                     && isRequired(body, call)
                     && runsAsItsCaller(body, call, Placements.of(graph).of(member, call))) {
-                startWithoutJob(new Step(member, "", true, isConditional(body, call)))
+                startWithoutJob(new Step(member, "", true, BranchPositions.isConditional(body.syntax(), call)))
                         .ifPresent(start -> findings.put(finding(member, call, start)));
             }
         }
@@ -124,7 +125,8 @@ record CurrentJobCheck(CallGraph graph) {
             boolean isCertain = step.isCertain()
                     && !step.isConditional()
                     && (!receiver.isEmpty() || hasOneTarget(link, step.receiver()));
-            return new Step(link.caller(), receiver, isCertain, isConditional(caller, link.call()));
+            return new Step(
+                    link.caller(), receiver, isCertain, BranchPositions.isConditional(caller.syntax(), link.call()));
         });
     }
 
@@ -172,33 +174,6 @@ record CurrentJobCheck(CallGraph graph) {
                 Trees.isItself(body.receiver(link.call())) ? link.caller().className() : body.owner(link.call());
         return needed.isEmpty()
                 || graph.withSubtypes(receiver).allMatch(type -> graph.module().areRelated(type, needed));
-    }
-
-    /** Whether a branch or an earlier return may skip some code, as {@code if (dryRun) return;} does. */
-    private static boolean isConditional(TypedBody body, Expression code) {
-        BodySyntax syntax = body.syntax();
-        Object inner = code;
-        for (Object outer = syntax.container(inner).orElse(null);
-                outer != null;
-                inner = outer, outer = syntax.container(inner).orElse(null)) {
-            boolean branches = outer instanceof Statement.If
-                    || outer instanceof Statement.Choose
-                    || outer instanceof Expression.Conditional
-                    || outer instanceof Expression.Switch
-                    || (outer instanceof Expression.Operation test
-                            && Set.of("&&", "||").contains(test.operator()));
-            // The first child is the condition itself.
-            if (branches && BodySyntax.position(Trees.children(outer), inner) != 0) {
-                return true;
-            }
-        }
-        return syntax.nodes(Statement.class)
-                .anyMatch(each -> (each instanceof Statement.Return || each instanceof Statement.Leave)
-                        && each.span().end() <= code.span().start()
-                        && syntax.function(each)
-                                .filter(function -> !(function instanceof Expression closure)
-                                        || closure.span().contains(code.span()))
-                                .isPresent());
     }
 
     private boolean isTimerOrHandler(Member member) {

@@ -220,12 +220,20 @@ public final class JobStartCheck {
         boolean followsCommit = FrameworkCalls.of(graph).runsAfterTransaction(member)
                 && opener == Opener.METHOD_ANNOTATION
                 && !new PathMessages(graph).isAsynchronous(member);
-        String message = job + " starts inside " + transaction + ", so it throws IllegalStateException.";
-        return new Problem(
+        // Spring calls such a method without the proxy that would open the transaction.
+        boolean mayLackTransaction = (opener == Opener.METHOD_ANNOTATION || opener == Opener.CLASS_ANNOTATION)
+                && graph.methodAnnotations(member).anyMatch(ThreadTransactions::isLifecycleCallback);
+        boolean isCertain = !mayLackTransaction && starts.isCertain(body, call);
+        String message = isCertain
+                ? job + " starts inside " + transaction + ", so it throws IllegalStateException."
+                : job + " may start inside " + transaction + ", and would then throw IllegalStateException.";
+        Problem problem = new Problem(
                 Rule.JobInTransaction,
                 call.span(),
                 message,
                 followsCommit ? afterCommit.fix(start) : Names.capitalize(fix));
+        // After a commit, Spring only logs the exception, so the lost work would go unnoticed.
+        return isCertain || followsCommit ? problem.severe() : problem;
     }
 
     private static boolean hasTransactionalClass(Member member) {

@@ -9,6 +9,7 @@ import dev.fencing.java.program.calls.FrameworkCalls;
 import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.syntax.cfg.Fixpoint;
+import dev.fencing.java.syntax.scope.BranchPositions;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Trees;
 import java.util.Comparator;
@@ -41,6 +42,7 @@ public final class JobStarts {
     private final StepTransactions steps;
     private @Nullable Set<Member> starting;
     private final Fixpoint<Member, Start> started = new Fixpoint<>(this::inCallersTransaction);
+    private final Fixpoint<Member, Start> alwaysStarted = new Fixpoint<>(this::alwaysInCallersTransaction);
 
     public JobStarts(CallGraph graph) {
         this.graph = graph;
@@ -98,11 +100,20 @@ public final class JobStarts {
 
     /** Returns a job that a call starts on its own thread, itself or through its callees. */
     public Optional<Start> by(TypedBody body, Expression.Call call) {
-        return all(body, call)
+        return all(body, call, started)
                 .filter(start -> !suspendsCaller(start))
                 .min(Comparator.comparing((Start start) -> start.member().className())
                         .thenComparing(start -> start.member().method().name())
                         .thenComparing(start -> start.call().orElse("")));
+    }
+
+    /** Whether a call that starts a job does so whatever its arguments and the class of its receiver are. */
+    public boolean isCertain(TypedBody body, Expression.Call call) {
+        return certain(body, call).anyMatch(start -> !suspendsCaller(start));
+    }
+
+    private Stream<Start> certain(TypedBody body, Expression.Call call) {
+        return body.targetsWithBody(call).size() > 1 ? Stream.empty() : all(body, call, alwaysStarted);
     }
 
     /** The propagation of a job's own method can suspend the caller's transaction, even that of another job. */
@@ -113,7 +124,7 @@ public final class JobStarts {
                         .isPresent();
     }
 
-    private Stream<Start> all(TypedBody body, Expression.Call call) {
+    private Stream<Start> all(TypedBody body, Expression.Call call, Fixpoint<Member, Start> byCallees) {
         if (ThreadTransactions.needsNoTransaction(body.owner(call), call.name())) {
             return Stream.of(new Start(body.member(), Optional.of(call.name())));
         }
@@ -131,16 +142,31 @@ public final class JobStarts {
                             .filter(each -> each.opens() || (proxied && each.names(Propagation.NOT_SUPPORTED)))
                             .isPresent()
                     ? Stream.empty()
-                    : started.get(callee).stream();
+                    : byCallees.get(callee).stream();
         });
     }
 
     private Set<Start> inCallersTransaction(Member member) {
         TypedBody body = graph.body(member);
-        return body.syntax().calls().stream()
-                .filter(call -> !isInTemplate(body, call) && placements.runsDuringCall(member, call))
-                .flatMap(call -> all(body, call))
+        return callsInCallersTransaction(body)
+                .flatMap(call -> all(body, call, started))
                 .collect(Collectors.toSet());
+    }
+
+    private Set<Start> alwaysInCallersTransaction(Member member) {
+        if (started.get(member).isEmpty()) {
+            return Set.of();
+        }
+        TypedBody body = graph.body(member);
+        return callsInCallersTransaction(body)
+                .filter(call -> !BranchPositions.isConditional(body.syntax(), call))
+                .flatMap(call -> certain(body, call))
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<Expression.Call> callsInCallersTransaction(TypedBody body) {
+        return body.syntax().calls().stream()
+                .filter(call -> !isInTemplate(body, call) && placements.runsDuringCall(body.member(), call));
     }
 
     private boolean isInTemplate(TypedBody body, Expression code) {

@@ -3,6 +3,8 @@ package dev.fencing.java.syntax.scope;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Span;
 import dev.fencing.java.syntax.tree.Statement;
+import dev.fencing.java.syntax.tree.Trees;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -30,5 +32,31 @@ public final class BranchPositions {
                                 .filter(each -> each.body().stream().anyMatch(hasEither))
                                 .count()
                         > 1);
+    }
+
+    /** Whether a branch or an earlier return may skip some code, as {@code if (dryRun) return;} does. */
+    public static boolean isConditional(BodySyntax syntax, Expression code) {
+        Object inner = code;
+        for (Object outer = syntax.container(inner).orElse(null);
+                outer != null;
+                inner = outer, outer = syntax.container(inner).orElse(null)) {
+            boolean branches = outer instanceof Statement.If
+                    || outer instanceof Statement.Choose
+                    || outer instanceof Expression.Conditional
+                    || outer instanceof Expression.Switch
+                    || (outer instanceof Expression.Operation test
+                            && Set.of("&&", "||").contains(test.operator()));
+            // The first child is the condition itself.
+            if (branches && BodySyntax.position(Trees.children(outer), inner) != 0) {
+                return true;
+            }
+        }
+        return syntax.nodes(Statement.class)
+                .anyMatch(each -> (each instanceof Statement.Return || each instanceof Statement.Leave)
+                        && each.span().end() <= code.span().start()
+                        && syntax.function(each)
+                                .filter(function -> !(function instanceof Expression closure)
+                                        || closure.span().contains(code.span()))
+                                .isPresent());
     }
 }
