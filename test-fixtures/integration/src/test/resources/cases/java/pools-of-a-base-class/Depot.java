@@ -22,12 +22,16 @@ abstract class Dao {
     Dao(JdbcTemplate jdbc) { this.jdbc = jdbc; }
 
     JdbcTemplate jdbc() { return jdbc; }
-    void clear() { jdbc.update("DELETE FROM parcel"); }
+   
 }
 
 abstract class NamedDao extends Dao {
     NamedDao(String name, JdbcTemplate jdbc) { super(jdbc); }
-    NamedDao(JdbcTemplate jdbc) { this("parcels", jdbc); }
+}
+
+class Statements {
+    static void clear(JdbcTemplate jdbc) { jdbc.update("DELETE FROM parcel"); }
+    static void empty(JdbcTemplate jdbc) { jdbc.update("DELETE FROM parcel WHERE weight = 0"); }
 }
 
 @Repository
@@ -36,6 +40,7 @@ class ShopDao extends Dao {
 
     void byField() { jdbc.update("UPDATE parcel SET weight = 1"); }
     void byGetter() { jdbc().update("UPDATE parcel SET weight = 2"); }
+    void byHelper() { Statements.clear(jdbc); }
     void byOtherDao(DepotDao other) { other.jdbc().update("UPDATE parcel SET weight = 7"); }
 }
 
@@ -45,18 +50,19 @@ class DepotDao extends Dao {
 
     void byField() { jdbc.update("UPDATE parcel SET weight = 3"); }
     void byGetter() { jdbc().update("UPDATE parcel SET weight = 4"); }
+    void byHelper() { Statements.empty(jdbc); }
 }
 
 @Repository
 class NamedShopDao extends NamedDao {
-    NamedShopDao(@Qualifier("shopPool") DataSource pool) { super(new JdbcTemplate(pool)); }
+    NamedShopDao(@Qualifier("shopPool") DataSource pool) { super("parcels", new JdbcTemplate(pool)); }
 
     void byField() { jdbc.update("UPDATE parcel SET weight = 5"); }
 }
 
 @Repository
 class NamedDepotDao extends NamedDao {
-    NamedDepotDao(@Qualifier("depotPool") DataSource pool) { super(new JdbcTemplate(pool)); }
+    NamedDepotDao(@Qualifier("depotPool") DataSource pool) { super("parcels", new JdbcTemplate(pool)); }
 
     void byField() { jdbc.update("UPDATE parcel SET weight = 6"); }
 }
@@ -77,7 +83,7 @@ class Nightly {
         shop.byGetter();
 
         // expect: none
-        shop.clear();
+        shop.byHelper();
 
         // expect: none
         namedShop.byField();
@@ -95,7 +101,7 @@ class Nightly {
         depot.byGetter();
 
         // expect: UnfencedWrite
-        depot.clear();
+        depot.byHelper();
 
         // expect: UnfencedWrite
         namedDepot.byField();

@@ -70,9 +70,7 @@ record Injections(CallGraph graph, BeanSelection selection) {
         boolean isCalledBySpring = isAnnotated
                 || methods.contains(member)
                 || (member.isConstructor() && isOnlyConstructorOfComponent(member));
-        boolean isCalledBySources =
-                !graph.callers(member).isEmpty() || !graph.delegations(member).isEmpty();
-        if (!isCalledBySpring && isCalledBySources) {
+        if (!isCalledBySpring && !graph.callers(member).isEmpty()) {
             return List.of();
         }
         String name = Names.hasAnnotation(onMethod, DataSources::injectsByName)

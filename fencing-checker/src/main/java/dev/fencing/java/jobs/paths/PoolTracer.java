@@ -28,7 +28,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,8 +45,6 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
 
     /** The values that a field is given, which all writes through it ask for. */
     private record Assigned(List<Mention> values) {}
-
-    private record Executed(IdentityHashMap<Expression.Call, Boolean> isOnOtherPool) {}
 
     public static PoolTracer of(CallGraph graph) {
         return graph.module()
@@ -96,8 +93,7 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
             // A subclass of a template may override the method, but it has the pool of the object that is called.
             boolean isOfClient = overridesClient(callees);
             if ((callees.isEmpty() || isOfClient)
-                    && (executesOnOtherPool(each, executor)
-                            || SessionFactories.of(graph).isOnOtherPool(body.owner(each)))) {
+                    && (isOtherPool(executor) || SessionFactories.of(graph).isOnOtherPool(body.owner(each)))) {
                 return Optional.of(executor);
             }
             for (Member helper : callees) {
@@ -112,17 +108,6 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
             }
         }
         return Optional.empty();
-    }
-
-    /** All callers of a helper ask about the same call, and its trace may visit each subclass of the helper's class. */
-    private boolean executesOnOtherPool(Expression.Call call, Mention executor) {
-        if (self.isPresent()) {
-            return isOtherPool(executor);
-        }
-        return graph.module()
-                .shared(Executed.class, "", () -> new Executed(new IdentityHashMap<>()))
-                .isOnOtherPool()
-                .computeIfAbsent(call, _ -> isOtherPool(executor));
     }
 
     private boolean overridesClient(List<Member> callees) {
@@ -197,16 +182,18 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
 
     private Optional<Mention> traceToOtherPool(Mention start, Consumer<Mention> origins) {
         Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
-        TracedObjects objects = new TracedObjects(graph, start.member(), self);
+        TracedObjects objects = new TracedObjects(graph);
         for (Mention next : pending) {
-            Optional<Stream<Mention>> sources = sources(next);
+            // Spring injects nothing into a constructor that runs as a part of the subclass's.
+            List<Mention> passedToSuper = objects.passedToSuper(next);
+            Optional<Stream<Mention>> sources = passedToSuper.isEmpty() ? sources(next) : inCode(next);
             if (sources.isEmpty()) {
                 return Optional.of(next);
             }
             origins.accept(next);
             sources.get().forEach(pending::add);
             objects.addOwnerOf(next);
-            objects.passedByConstructors(next).forEach(pending::add);
+            passedToSuper.forEach(pending::add);
         }
         return Optional.empty();
     }

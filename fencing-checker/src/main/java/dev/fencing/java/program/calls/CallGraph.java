@@ -25,10 +25,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the members of the application, their callees and their callers. Everything is computed on demand. */
@@ -55,7 +53,6 @@ public final class CallGraph {
     private final Map<Map.Entry<String, Callee>, List<Member>> selected = new HashMap<>();
     private final Set<String> searched = new HashSet<>();
     private final Map<Member, List<Site>> callers = new HashMap<>();
-    private final Map<Member, Map<String, List<Site>>> delegations = new HashMap<>();
 
     private CallGraph(ProgramIndex module) {
         this.module = module;
@@ -264,35 +261,9 @@ public final class CallGraph {
         return callers.getOrDefault(member, List.of());
     }
 
-    /**
-     * Returns the calls {@code this(…)} and {@code super(…)} of a constructor, by the class that makes them.
-     * {@link #callers} leaves them out.
-     */
-    public Map<String, List<Site>> delegations(Member constructor) {
-        return constructor.isConstructor() ? delegations.computeIfAbsent(constructor, this::findDelegations) : Map.of();
-    }
-
-    private Map<String, List<Site>> findDelegations(Member constructor) {
-        return Stream.concat(Stream.of(constructor.className()), subtypes(constructor.className()))
-                .flatMap(type -> module.type(type).stream())
-                .flatMap(Known::methods)
-                .filter(Member::isConstructor)
-                .map(this::body)
-                .flatMap(body -> body.syntax().calls().stream()
-                        .filter(call ->
-                                call.name().equals("this") || call.name().equals("super"))
-                        .filter(call -> body.targets(call).contains(constructor))
-                        .map(call -> new Site(body.member(), call)))
-                .collect(Collectors.groupingBy(site -> site.caller().className(), TreeMap::new, Collectors.toList()));
-    }
-
     /** Returns what the callers of a member pass for one of its parameters. */
     public Stream<Mention> arguments(Member member, int position) {
-        return arguments(callers(member), position);
-    }
-
-    public Stream<Mention> arguments(List<Site> calls, int position) {
-        return calls.stream()
+        return callers(member).stream()
                 .flatMap(site -> body(site.caller()).operands(site.call(), position, false).stream()
                         .map(argument -> new Mention(site.caller(), argument)));
     }

@@ -217,10 +217,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
             evaluator.closures().lambda(lambda, Optional.of(any));
             return Optional.of(Value.unknown());
         }
-        // The function in toArray(String[]::new) gets a length, and no element.
-        if (arguments.size() == 1
-                && arguments.get(0) instanceof Expression.Reference reference
-                && !call.name().equals("toArray")) {
+        if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Reference reference) {
             evaluator.closures().reference(reference, Optional.of(any));
             return Optional.of(Value.unknown());
         }
