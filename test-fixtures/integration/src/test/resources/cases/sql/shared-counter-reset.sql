@@ -18,6 +18,9 @@ SELECT setval('job_epoch', 1, false);
 SELECT setval('job_epoch', 1);
 
 -- expect: EpochCounterReset
+SELECT setval('job_epoch', 1::bigint);
+
+-- expect: EpochCounterReset
 SELECT pg_catalog.setval('public.job_epoch'::regclass, currval('job_epoch') - 10);
 
 -- expect: EpochCounterReset

@@ -132,9 +132,11 @@ final class CounterRules {
 
     /** Whether a new value subtracts, or is computed from nothing that the database holds. */
     private static boolean mayLower(Tokens value) {
-        return !value.isEmpty()
-                && (!(value.has(TokenKind.WORD) || value.has(TokenKind.QUOTED_NAME))
-                        || IntStream.range(0, value.size()).anyMatch(i -> value.is(i, "-")));
+        // The word in 1::bigint is only a type.
+        boolean readsDatabase = value.has(TokenKind.QUOTED_NAME)
+                || IntStream.range(0, value.size())
+                        .anyMatch(i -> value.get(i).kind() == TokenKind.WORD && !value.is(i - 1, "::"));
+        return !value.isEmpty() && (!readsDatabase || value.hasAny("-"));
     }
 
     private static boolean countsDown(TokenCursor options) {

@@ -92,6 +92,7 @@ class Lists {
 
     void constantStatements() {
         jdbc.batchUpdate(TIDY.toArray(String[]::new));
+        jdbc.batchUpdate(TIDY.toArray(length -> new String[length]));
         jdbc.batchUpdate(EMPTY.toArray(String[]::new));
     }
 

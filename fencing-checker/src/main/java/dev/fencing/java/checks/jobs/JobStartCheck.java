@@ -233,7 +233,7 @@ public final class JobStartCheck {
                 message,
                 followsCommit ? afterCommit.fix(start) : Names.capitalize(fix));
         // After a commit, Spring only logs the exception, so the lost work would go unnoticed.
-        return isCertain || followsCommit ? problem.severe() : problem;
+        return isCertain || FrameworkCalls.of(graph).runsAfterTransaction(member) ? problem.severe() : problem;
     }
 
     private static boolean hasTransactionalClass(Member member) {

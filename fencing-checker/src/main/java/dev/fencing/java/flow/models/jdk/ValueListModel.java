@@ -212,12 +212,13 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
             return joining.map(Expression.Call::arguments)
                     .map(around -> evaluator.model(StringListModel.class).joined(row, around, call));
         }
-        if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Lambda lambda) {
-
+        // The function in toArray(String[]::new) gets a length, and no element.
+        boolean passesElements = arguments.size() == 1 && !call.name().equals("toArray");
+        if (passesElements && arguments.get(0) instanceof Expression.Lambda lambda) {
             evaluator.closures().lambda(lambda, Optional.of(any));
             return Optional.of(Value.unknown());
         }
-        if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Reference reference) {
+        if (passesElements && arguments.get(0) instanceof Expression.Reference reference) {
             evaluator.closures().reference(reference, Optional.of(any));
             return Optional.of(Value.unknown());
         }
