@@ -1,5 +1,7 @@
 package dev.fencing.runtime;
 
+import java.util.OptionalLong;
+
 /**
  * Thrown when a claim is lost: a newer claim has written the row or taken the job, or the job is no longer held.
  *
@@ -10,14 +12,19 @@ public final class FencedOutException extends ExecutionCancelledException {
 
     private static final long serialVersionUID = 1L;
 
-    private FencedOutException(FencingToken token, String message) {
+    private final long storedEpoch;
+
+    private FencedOutException(FencingToken token, long storedEpoch, String message) {
         super(token, message);
+        this.storedEpoch = storedEpoch;
     }
 
     static FencedOutException byRow(FencingToken token, String row, long storedEpoch) {
         String reason = storedEpoch == token.epoch() ? equalEpochReason(token) : "a newer claim has written it";
         return new FencedOutException(
-                token, "fenced out: " + row + " is at epoch " + storedEpoch + " and rejected " + token + ": " + reason);
+                token,
+                storedEpoch,
+                "fenced out: " + row + " is at epoch " + storedEpoch + " and rejected " + token + ": " + reason);
     }
 
     /**
@@ -45,17 +52,24 @@ public final class FencedOutException extends ExecutionCancelledException {
         if (currentEpoch <= token.epoch()) {
             return new FencedOutException(
                     token,
+                    -1,
                     "no longer held: " + token + " was revoked by another instance after its lease had expired,"
                             + " or the database has lost the claim in a failover or restore");
         }
-        return new FencedOutException(token, "superseded: " + token + " was taken over by epoch " + currentEpoch);
+        return new FencedOutException(
+                token, currentEpoch, "superseded: " + token + " was taken over by epoch " + currentEpoch);
     }
 
     private static FencedOutException notHeld(FencingToken token, String status) {
-        return new FencedOutException(token, "no longer held: " + token + " now has the status '" + status + "'");
+        return new FencedOutException(token, -1, "no longer held: " + token + " now has the status '" + status + "'");
     }
 
     private static FencedOutException jobDeleted(FencingToken token) {
-        return new FencedOutException(token, "no longer held: " + token + " was deleted");
+        return new FencedOutException(token, -1, "no longer held: " + token + " was deleted");
+    }
+
+    /** Returns the conflicting epoch, or empty if the claim was lost without a newer one. */
+    OptionalLong storedEpoch() {
+        return storedEpoch < 0 ? OptionalLong.empty() : OptionalLong.of(storedEpoch);
     }
 }

@@ -58,8 +58,10 @@ class AcknowledgementTest {
         Acknowledgement confirmed = service.inTransaction(connection -> arbiter.confirm(connection, stale));
         assertThat(confirmed).isEqualTo(refused);
         assertThatThrownBy(() -> arbiter.complete(stale).orThrow())
-                .isInstanceOfSatisfying(
-                        FencedOutException.class, e -> assertThat(e.token()).isEqualTo(stale))
+                .isInstanceOfSatisfying(FencedOutException.class, e -> {
+                    assertThat(e.token()).isEqualTo(stale);
+                    assertThat(e.storedEpoch()).hasValue(2);
+                })
                 .hasMessage("superseded: job 7 at epoch 1 of jobs was taken over by epoch 2");
         assertThat(arbiter.complete(current).isAccepted()).isTrue();
     }

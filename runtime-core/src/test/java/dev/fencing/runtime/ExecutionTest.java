@@ -128,7 +128,10 @@ class ExecutionTest {
                 return "looks done";
             }));
         }
-        assertThat(thrown).isInstanceOf(FencedOutException.class).hasMessageContaining(" epoch 2");
+        assertThat(thrown)
+                .isInstanceOfSatisfying(
+                        FencedOutException.class,
+                        e -> assertThat(e.storedEpoch()).hasValue(2));
         assertThat(failures).hasSize(5).allSatisfy(each -> assertThat(each).isSameAs(thrown));
         assertThat(cleaned).isTrue();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();

@@ -37,7 +37,9 @@ class FencedWriteTest {
         assertThat(first).isEqualTo(new WriteOutcome.Applied(current, 1));
         assertThat(late).isEqualTo(new WriteOutcome.FencedOut(stale, "inventory where sku = :sku [sku=A]", 2));
         assertThatThrownBy(late::orThrow)
-                .isInstanceOf(FencedOutException.class)
+                .isInstanceOfSatisfying(
+                        FencedOutException.class,
+                        e -> assertThat(e.storedEpoch()).hasValue(2))
                 .hasMessage("fenced out: inventory where sku = :sku [sku=A] is at epoch 2 and rejected"
                         + " job 7 at epoch 1 of jobs: a newer claim has written it");
         assertThat(service.number("SELECT quantity FROM inventory")).isEqualTo(5);
