@@ -22,7 +22,6 @@ abstract class Dao {
     Dao(JdbcTemplate jdbc) { this.jdbc = jdbc; }
 
     JdbcTemplate jdbc() { return jdbc; }
-   
 }
 
 abstract class NamedDao extends Dao {

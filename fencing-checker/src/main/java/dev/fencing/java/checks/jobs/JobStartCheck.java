@@ -220,7 +220,7 @@ public final class JobStartCheck {
         boolean followsCommit = FrameworkCalls.of(graph).runsAfterTransaction(member)
                 && opener == Opener.METHOD_ANNOTATION
                 && !new PathMessages(graph).isAsynchronous(member);
-        // Spring calls such a method without the proxy that would open the transaction.
+        // Spring calls a lifecycle callback without the proxy that would open the transaction.
         boolean mayLackTransaction = (opener == Opener.METHOD_ANNOTATION || opener == Opener.CLASS_ANNOTATION)
                 && graph.methodAnnotations(member).anyMatch(ThreadTransactions::isLifecycleCallback);
         boolean isCertain = !mayLackTransaction && starts.isCertain(body, call);

@@ -184,7 +184,7 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
         Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
         TracedObjects objects = new TracedObjects(graph);
         for (Mention next : pending) {
-            // Spring injects nothing into a constructor that runs as a part of the subclass's.
+            // If a subclass passes the value to super(…), Spring does not inject it.
             List<Mention> passedToSuper = objects.passedToSuper(next);
             Optional<Stream<Mention>> sources = passedToSuper.isEmpty() ? sources(next) : inCode(next);
             if (sources.isEmpty()) {
