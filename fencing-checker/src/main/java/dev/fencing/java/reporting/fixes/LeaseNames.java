@@ -172,7 +172,14 @@ public final class LeaseNames {
     }
 
     private boolean hasSameName(Member one, Member other) {
-        return currentName(one).equals(currentName(other));
+        // Finding a key evaluates all code below a method, so it is left out where it cannot decide.
+        boolean areOverloads = qualifiedName(one).equals(qualifiedName(other));
+        return (areOverloads || !(getsUnusedName(one) || getsUnusedName(other)))
+                && currentName(one).equals(currentName(other));
+    }
+
+    private boolean getsUnusedName(Member member) {
+        return declaredName(member).isEmpty() && !isShared(member);
     }
 
     /** Returns the name that a method has or is advised, without the expressions in it. */
