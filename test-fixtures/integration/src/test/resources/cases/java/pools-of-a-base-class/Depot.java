@@ -41,6 +41,10 @@ class ShopDao extends Dao {
     void byGetter() { jdbc().update("UPDATE parcel SET weight = 2"); }
     void byHelper() { Statements.clear(jdbc); }
     void byOtherDao(DepotDao other) { other.jdbc().update("UPDATE parcel SET weight = 7"); }
+    void byEither(boolean own, DepotDao other) { (own ? jdbc : first(other)).update("UPDATE parcel SET weight = 10"); }
+    private static JdbcTemplate first(DepotDao other) { return second(other); }
+    private static JdbcTemplate second(DepotDao other) { return third(other); }
+    private static JdbcTemplate third(DepotDao other) { return other.jdbc(); }
 }
 
 @Repository
@@ -66,8 +70,25 @@ class NamedDepotDao extends NamedDao {
     void byField() { jdbc.update("UPDATE parcel SET weight = 6"); }
 }
 
+@Repository
+class Archive {
+    protected final JdbcTemplate jdbc;
+
+    Archive(@Qualifier("depotJdbc") JdbcTemplate jdbc) { this.jdbc = jdbc; }
+}
+
+@Repository
+class ShopArchive extends Archive {
+    @Autowired Archive archive;
+
+    ShopArchive(@Qualifier("shopJdbc") JdbcTemplate jdbc) { super(jdbc); }
+
+    void byEither(boolean own) { (own ? jdbc : archive.jdbc).update("UPDATE parcel SET weight = 9"); }
+}
+
 @Service
 class Nightly {
+    @Autowired ShopArchive shopArchive;
     @Autowired ShopDao shop;
     @Autowired DepotDao depot;
     @Autowired NamedShopDao namedShop;
@@ -107,5 +128,11 @@ class Nightly {
 
         // expect: UnfencedWrite
         shop.byOtherDao(depot);
+
+        // expect: UnfencedWrite
+        shopArchive.byEither(false);
+
+        // expect: UnfencedWrite
+        shop.byEither(false, depot);
     }
 }

@@ -184,16 +184,13 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
         Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
         TracedObjects objects = new TracedObjects(graph);
         for (Mention next : pending) {
-            // If a subclass passes the value to super(…), Spring does not inject it.
-            List<Mention> passedToSuper = objects.passedToSuper(next);
-            Optional<Stream<Mention>> sources = passedToSuper.isEmpty() ? sources(next) : inCode(next);
+            Optional<Stream<Mention>> sources = objects.isOnlyFromSubclass(next) ? inCode(next) : sources(next);
             if (sources.isEmpty()) {
                 return Optional.of(next);
             }
             origins.accept(next);
             sources.get().forEach(pending::add);
-            objects.addOwnerOf(next);
-            passedToSuper.forEach(pending::add);
+            objects.add(next).forEach(pending::add);
         }
         return Optional.empty();
     }
