@@ -173,13 +173,17 @@ public final class LeaseNames {
 
     private boolean hasSameName(Member one, Member other) {
         // Finding a key evaluates all code below a method, so it is left out where it cannot decide.
-        boolean areOverloads = qualifiedName(one).equals(qualifiedName(other));
-        return (areOverloads || !(getsUnusedName(one) || getsUnusedName(other)))
-                && currentName(one).equals(currentName(other));
+        boolean mayBeSame =
+                (!getsOwnName(one) && !getsOwnName(other)) || ownBeginning(one).equals(ownBeginning(other));
+        return mayBeSame && currentName(one).equals(currentName(other));
     }
 
-    private boolean getsUnusedName(Member member) {
+    private boolean getsOwnName(Member member) {
         return declaredName(member).isEmpty() && !isShared(member);
+    }
+
+    private String ownBeginning(Member member) {
+        return ownName(member) + ending(new JobAdvice(graph).workOf(member));
     }
 
     /** Returns the name that a method has or is advised, without the expressions in it. */
