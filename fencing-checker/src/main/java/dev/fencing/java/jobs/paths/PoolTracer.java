@@ -181,16 +181,32 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
     }
 
     private Optional<Mention> traceToOtherPool(Mention start, Consumer<Mention> origins) {
-        Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
         TracedObjects objects = new TracedObjects(graph);
+        List<Mention> found = new ArrayList<>();
+        Optional<Mention> other;
+        do {
+            found.clear();
+            other = trace(start, objects, found);
+        } while (other.isEmpty() && objects.restartIfOutdated());
+        found.forEach(origins);
+        return other;
+    }
+
+    private Optional<Mention> trace(Mention start, TracedObjects objects, List<Mention> origins) {
+        Worklist<Mention> pending = Worklist.byIdentity(start, Mention::at);
         for (Mention next : pending) {
-            Optional<Stream<Mention>> sources = objects.isOnlyFromSubclass(next) ? inCode(next) : sources(next);
+            // Spring does not inject what a subclass passes to super(…), unless the object is of the base class itself.
+            List<Mention> passedToSuper = objects.passedToSuper(next);
+            boolean mayBeInjected =
+                    passedToSuper.isEmpty() || objects.mayBeOf(next.member().className());
+            Optional<Stream<Mention>> sources = mayBeInjected ? sources(next) : inCode(next);
             if (sources.isEmpty()) {
                 return Optional.of(next);
             }
-            origins.accept(next);
+            origins.add(next);
             sources.get().forEach(pending::add);
-            objects.add(next).forEach(pending::add);
+            objects.addOwnerOf(next);
+            passedToSuper.forEach(pending::add);
         }
         return Optional.empty();
     }

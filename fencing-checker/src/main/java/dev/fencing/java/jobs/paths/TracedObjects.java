@@ -1,6 +1,5 @@
 package dev.fencing.java.jobs.paths;
 
-import dev.fencing.java.jobs.execution.Components;
 import dev.fencing.java.program.calls.CallGraph;
 import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
@@ -8,7 +7,7 @@ import dev.fencing.java.program.resolve.NameIndex.Mention;
 import dev.fencing.java.program.resolve.ProgramIndex.Known;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Trees;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,58 +23,89 @@ import java.util.stream.Stream;
 final class TracedObjects {
 
     private final CallGraph graph;
-    private final Set<String> classes = new TreeSet<>();
-    private final List<Mention> constructorParameters = new ArrayList<>();
+
+    /** The classes of the objects through which the trace has read something inherited. */
+    private final Set<String> heirs = new TreeSet<>();
+
+    /** The classes that an object of the trace may have, without a subclass that the code shows. */
+    private final Set<String> candidates = new HashSet<>();
+
+    /** The classes whose constructors the trace has passed. */
+    private final Set<String> constructed = new HashSet<>();
+
+    private boolean isOutdated;
 
     TracedObjects(CallGraph graph) {
         this.graph = graph;
     }
 
-    /** Whether Spring does not inject a parameter, because a subclass passes it and the base class is no bean. */
-    boolean isOnlyFromSubclass(Mention use) {
-        return !passedToSuper(use).isEmpty()
-                && !Components.isDeclared(graph, use.member().in());
-    }
-
-    /** Notes a value of the trace, and returns the arguments of {@code super(…)} that it adds to the trace. */
-    List<Mention> add(Mention use) {
-        if (isConstructorParameter(use)) {
-            constructorParameters.add(use);
-            return passedToSuper(use);
-        }
-        int known = classes.size();
-        addOwnerOf(use);
-        // The trace may reach a base class's constructor before it has met each object that runs it.
-        return classes.size() == known
-                ? List.of()
-                : constructorParameters.stream()
-                        .flatMap(each -> passedToSuper(each).stream())
-                        .toList();
-    }
-
-    private boolean isConstructorParameter(Mention use) {
-        return use.member().isConstructor() && graph.parameter(use) >= 0;
-    }
-
     /** Notes the object in an expression such as {@code jdbc}, {@code jdbc()} or {@code orders.jdbc()}. */
-    private void addOwnerOf(Mention use) {
+    void addOwnerOf(Mention use) {
         TypedBody body = graph.body(use.member());
         boolean hasReceiver = use.at() instanceof Expression.Call || use.at() instanceof Expression.Select;
         if (hasReceiver && !Trees.isItself(body.receiver(use.at()))) {
-            classes.add(body.type(body.receiver(use.at())).name());
+            String type = body.type(body.receiver(use.at())).name();
+            add(candidates, type);
+            if (mayInherit(type, use)) {
+                add(heirs, type);
+            }
         } else if (hasReceiver || body.field(use.at()).isPresent()) {
-            graph.module()
-                    .withEnclosing(use.member().in())
-                    .forEach(each -> classes.add(each.type().qualifiedName()));
+            graph.module().withEnclosing(use.member().in()).forEach(each -> {
+                String type = each.type().qualifiedName();
+                if (mayInherit(type, use)) {
+                    add(heirs, type);
+                    if (!each.isAbstract()) {
+                        add(candidates, type);
+                    }
+                }
+            });
         }
     }
 
-    /** Returns what the constructors of these objects pass to {@code super(…)} for a constructor's parameter. */
-    private List<Mention> passedToSuper(Mention use) {
-        if (!isConstructorParameter(use)) {
+    /** Whether the trace has met an object that may have exactly this class, or else an unknown subclass of it. */
+    boolean mayBeOf(String type) {
+        return candidates.contains(type);
+    }
+
+    /**
+     * Whether the trace must run again, because it met an object after it had passed one of that object's constructors.
+     * The classes stay noted, so each causes at most two more runs.
+     */
+    boolean restartIfOutdated() {
+        boolean wasOutdated = isOutdated;
+        isOutdated = false;
+        constructed.clear();
+        return wasOutdated;
+    }
+
+    private void add(Set<String> classes, String type) {
+        if (classes.add(type)
+                && constructed.stream().anyMatch(each -> graph.module().isSubtype(type, each))) {
+            isOutdated = true;
+        }
+    }
+
+    /** What a class declares itself does not come from {@code super(…)}, or is traced through its own code. */
+    private boolean mayInherit(String type, Mention use) {
+        TypedBody body = graph.body(use.member());
+        Stream<Member> methods =
+                use.at() instanceof Expression.Call call ? body.targets(call).stream() : Stream.empty();
+        List<String> declaring = Stream.concat(
+                        body.field(use.at()).map(field -> field.in().type().qualifiedName()).stream(),
+                        methods.map(Member::className))
+                .toList();
+        return declaring.isEmpty()
+                || declaring.stream()
+                        .anyMatch(each -> !each.equals(type) && graph.module().isSubtype(type, each));
+    }
+
+    /** Notes a constructor's parameter, and returns what these objects pass for it to {@code super(…)}. */
+    List<Mention> passedToSuper(Mention use) {
+        if (!use.member().isConstructor() || graph.parameter(use) < 0) {
             return List.of();
         }
-        return classes.stream()
+        constructed.add(use.member().className());
+        return heirs.stream()
                 .filter(each -> graph.module().isSubtype(each, use.member().className()))
                 .flatMap(graph.module()::hierarchyOf)
                 .flatMap(Known::methods)

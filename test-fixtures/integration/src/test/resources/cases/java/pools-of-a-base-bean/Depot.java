@@ -1,0 +1,114 @@
+package com.example.depot;
+
+import dev.fencing.annotations.*;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.annotation.*;
+import org.springframework.context.annotation.*;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.stereotype.*;
+
+@Configuration
+@Import(Imported.class)
+class Pools {
+    @Bean @Primary DataSource shopPool() { return new DriverManagerDataSource("jdbc:h2:mem:shop"); }
+    @Bean DataSource depotPool() { return new DriverManagerDataSource("jdbc:h2:mem:depot"); }
+    @Bean JdbcTemplate shopJdbc(@Qualifier("shopPool") DataSource pool) { return new JdbcTemplate(pool); }
+    @Bean JdbcTemplate depotJdbc(@Qualifier("depotPool") DataSource pool) { return new JdbcTemplate(pool); }
+}
+
+// Spring creates no bean of an abstract class, whatever its annotations.
+@Repository
+abstract class Dao {
+    protected final JdbcTemplate jdbc;
+
+    Dao(JdbcTemplate jdbc) { this.jdbc = jdbc; }
+}
+
+@Repository
+class DepotDao extends Dao {
+    @Autowired @Qualifier("shopJdbc") JdbcTemplate second;
+
+    DepotDao(@Qualifier("depotJdbc") JdbcTemplate jdbc) { super(jdbc); }
+
+    JdbcTemplate first() { return jdbc; }
+    JdbcTemplate second() { return second; }
+}
+
+@Repository
+class ShopDao extends DepotDao {
+    @Autowired DepotDao depotDao;
+
+    ShopDao(@Qualifier("shopJdbc") JdbcTemplate jdbc) { super(jdbc); }
+
+    void byOwn() { jdbc.update("UPDATE parcel SET weight = 1"); }
+    void byOwnOrFirst(boolean own) { (own ? jdbc : depotDao.first()).update("UPDATE parcel SET weight = 3"); }
+}
+
+@Repository
+class BorrowsSecond extends Dao {
+    @Autowired DepotDao depotDao;
+
+    BorrowsSecond(DepotDao depotDao) { super(depotDao.second()); }
+
+    void byEither(boolean own) { (own ? jdbc : depotDao.second()).update("UPDATE parcel SET weight = 2"); }
+    void write() { jdbc.update("UPDATE parcel SET weight = 4"); }
+}
+
+@Repository
+class BorrowsFirst extends Dao {
+    BorrowsFirst(DepotDao depotDao) { super(depotDao.first()); }
+
+    void write() { jdbc.update("UPDATE parcel SET weight = 5"); }
+}
+
+class Imported {
+    protected final JdbcTemplate jdbc;
+
+    Imported(@Qualifier("depotJdbc") JdbcTemplate jdbc) { this.jdbc = jdbc; }
+}
+
+@Repository
+class BelowImported extends Imported {
+    @Autowired Imported base;
+
+    BelowImported(@Qualifier("shopJdbc") JdbcTemplate jdbc) { super(jdbc); }
+
+    void byOwn() { jdbc.update("UPDATE parcel SET weight = 6"); }
+    void byEither(boolean own) { (own ? jdbc : base.jdbc).update("UPDATE parcel SET weight = 7"); }
+}
+
+@Service
+class Nightly {
+    @Autowired ShopDao shop;
+    @Autowired BorrowsSecond borrowsSecond;
+    @Autowired BorrowsFirst borrowsFirst;
+    @Autowired BelowImported belowImported;
+
+    @FencedJob(value = "shop", transactions = FencedJob.Transactions.EACH)
+    public void onItsOwnPool() {
+        // expect: none
+        shop.byOwn();
+
+        // expect: none
+        borrowsSecond.write();
+
+        // expect: none
+        belowImported.byOwn();
+
+        // expect: none
+        borrowsSecond.byEither(false);
+    }
+
+    @FencedJob(value = "depot", transactions = FencedJob.Transactions.EACH)
+    public void onTheOtherPool() {
+        // expect: UnfencedWrite
+        shop.byOwnOrFirst(false);
+
+        // expect: UnfencedWrite
+        borrowsFirst.write();
+
+        // expect: UnfencedWrite
+        belowImported.byEither(false);
+    }
+}
