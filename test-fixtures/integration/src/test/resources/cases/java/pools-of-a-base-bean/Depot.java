@@ -33,6 +33,20 @@ class DepotDao extends Dao {
 
     JdbcTemplate first() { return jdbc; }
     JdbcTemplate second() { return second; }
+
+    @Repository
+    static class NestedShop extends Dao {
+        NestedShop(@Qualifier("shopJdbc") JdbcTemplate jdbc) { super(jdbc); }
+
+        void write() { jdbc.update("UPDATE parcel SET weight = 9"); }
+    }
+
+    @Repository
+    static class NestedDepot extends Dao {
+        NestedDepot(@Qualifier("depotJdbc") JdbcTemplate jdbc) { super(jdbc); }
+
+        void write() { jdbc.update("UPDATE parcel SET weight = 10"); }
+    }
 }
 
 @Repository
@@ -62,20 +76,28 @@ class BorrowsFirst extends Dao {
     void write() { jdbc.update("UPDATE parcel SET weight = 5"); }
 }
 
-class Imported {
+interface Database {
+    JdbcTemplate template();
+}
+
+class Imported implements Database {
     protected final JdbcTemplate jdbc;
 
     Imported(@Qualifier("depotJdbc") JdbcTemplate jdbc) { this.jdbc = jdbc; }
+
+    @Override public JdbcTemplate template() { return jdbc; }
 }
 
 @Repository
 class BelowImported extends Imported {
-    @Autowired Imported base;
+    @Autowired @Qualifier("com.example.depot.Imported") Imported base;
+    @Autowired @Qualifier("com.example.depot.Imported") Database database;
 
     BelowImported(@Qualifier("shopJdbc") JdbcTemplate jdbc) { super(jdbc); }
 
     void byOwn() { jdbc.update("UPDATE parcel SET weight = 6"); }
     void byEither(boolean own) { (own ? jdbc : base.jdbc).update("UPDATE parcel SET weight = 7"); }
+    void byInterface(boolean own) { (own ? jdbc : database.template()).update("UPDATE parcel SET weight = 8"); }
 }
 
 @Service
@@ -84,6 +106,8 @@ class Nightly {
     @Autowired BorrowsSecond borrowsSecond;
     @Autowired BorrowsFirst borrowsFirst;
     @Autowired BelowImported belowImported;
+    @Autowired DepotDao.NestedShop nestedShop;
+    @Autowired DepotDao.NestedDepot nestedDepot;
 
     @FencedJob(value = "shop", transactions = FencedJob.Transactions.EACH)
     public void onItsOwnPool() {
@@ -98,6 +122,9 @@ class Nightly {
 
         // expect: none
         borrowsSecond.byEither(false);
+
+        // expect: none
+        nestedShop.write();
     }
 
     @FencedJob(value = "depot", transactions = FencedJob.Transactions.EACH)
@@ -110,5 +137,11 @@ class Nightly {
 
         // expect: UnfencedWrite
         belowImported.byEither(false);
+
+        // expect: UnfencedWrite
+        belowImported.byInterface(false);
+
+        // expect: UnfencedWrite
+        nestedDepot.write();
     }
 }

@@ -5,6 +5,7 @@ import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.NameIndex.Mention;
 import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.syntax.scope.SourceText;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Trees;
 import java.util.HashSet;
@@ -27,7 +28,7 @@ final class TracedObjects {
     /** The classes of the objects through which the trace has read something inherited. */
     private final Set<String> heirs = new TreeSet<>();
 
-    /** The classes that an object of the trace may have, without a subclass that the code shows. */
+    /** The types of the objects that the trace has met. Each object may also be of a subtype. */
     private final Set<String> candidates = new HashSet<>();
 
     /** The classes whose constructors the trace has passed. */
@@ -50,7 +51,7 @@ final class TracedObjects {
                 add(heirs, type);
             }
         } else if (hasReceiver || body.field(use.at()).isPresent()) {
-            graph.module().withEnclosing(use.member().in()).forEach(each -> {
+            for (Known each : graph.module().withEnclosing(use.member().in())) {
                 String type = each.type().qualifiedName();
                 if (mayInherit(type, use)) {
                     add(heirs, type);
@@ -58,13 +59,16 @@ final class TracedObjects {
                         add(candidates, type);
                     }
                 }
-            });
+                if (SourceText.hasModifier(each.file(), each.type().span(), "static")) {
+                    break;
+                }
+            }
         }
     }
 
-    /** Whether the trace has met an object that may have exactly this class, or else an unknown subclass of it. */
+    /** Whether the trace has met an object that may be of this class itself, and not of one of its subclasses. */
     boolean mayBeOf(String type) {
-        return candidates.contains(type);
+        return candidates.stream().anyMatch(each -> graph.module().isSubtype(type, each));
     }
 
     /**
@@ -79,10 +83,13 @@ final class TracedObjects {
     }
 
     private void add(Set<String> classes, String type) {
-        if (classes.add(type)
-                && constructed.stream().anyMatch(each -> graph.module().isSubtype(type, each))) {
+        if (classes.add(type) && constructed.stream().anyMatch(each -> areRelated(type, each))) {
             isOutdated = true;
         }
+    }
+
+    private boolean areRelated(String one, String other) {
+        return graph.module().isSubtype(one, other) || graph.module().isSubtype(other, one);
     }
 
     /** What a class declares itself does not come from {@code super(…)}, or is traced through its own code. */
