@@ -123,4 +123,31 @@ class KeyLists {
             throw new IllegalStateException("fenced out");
         }
     }
+
+    // expect: none
+    void aVariableWithOne(FencingToken token, String sku) {
+        Set<String> skus = Set.of(sku);
+        if (items.clear(skus, token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
+    // expect: PartlyRejectedWrite
+    void aVariableWithTwo(FencingToken token, String sku, String other) {
+        Set<String> skus = Set.of(sku, other);
+        if (items.clear(skus, token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
+    // expect: PartlyRejectedWrite
+    void aVariableThatIsReplaced(FencingToken token, String sku, Set<String> variants) {
+        Set<String> skus = Set.of(sku);
+        if (!variants.isEmpty()) {
+            skus = variants;
+        }
+        if (items.clear(skus, token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
 }

@@ -92,7 +92,7 @@ public final class TestedWriteCheck {
             }
             if (calls.summary(write).result().equals(Optional.of(RejectionFact.ZERO_ROWS))
                     && selections(body, write).collect(Collectors.toSet()).equals(Set.of(Selection.KEY_LIST))
-                    && !passesOneKey(write)
+                    && !passesOneKey(body, write)
                     && !analysis.noticesShortCount(write)) {
                 problems.add(partlyRejected(write));
             }
@@ -101,10 +101,12 @@ public final class TestedWriteCheck {
     }
 
     /** For a list such as {@code Set.of(sku)}, a comparison with 0 is complete. */
-    private static boolean passesOneKey(Expression write) {
-        return Trees.find(write, Expression.Call.class)
-                .anyMatch(
-                        call -> Callbacks.wraps(call.name()) && call.arguments().size() == 1);
+    private static boolean passesOneKey(MethodState body, Expression write) {
+        return Trees.find(write, Expression.class)
+                .map(body.syntax()::inlined)
+                .anyMatch(each -> each instanceof Expression.Call call
+                        && Callbacks.wraps(call.name())
+                        && call.arguments().size() == 1);
     }
 
     private static Problem retried(Expression write) {
