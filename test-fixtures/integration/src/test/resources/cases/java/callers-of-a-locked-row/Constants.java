@@ -46,7 +46,9 @@ class Audits {
     public void record(Claim claim, boolean isStrict) {
         Parcel parcel = parcels.lock(claim.id()).orElseThrow();
         if (parcel.epoch != claim.epoch()) return;
-        if (isStrict && !parcel.status.equals("PACKING")) return;
+        if (isStrict) {
+            if (!parcel.status.equals("PACKING")) return;
+        }
         jdbc.update("INSERT INTO audit (parcel_id) VALUES (?)", claim.id());
     }
 
@@ -55,7 +57,9 @@ class Audits {
         if (preview(claim, isPreview)) return;
         Parcel parcel = parcels.lock(claim.id()).orElseThrow();
         if (parcel.epoch != claim.epoch()) return;
-        if (isStrict && parcel.status.equals("FAILED")) return;
+        if (isStrict) {
+            if (parcel.status.equals("FAILED")) return;
+        }
         jdbc.update("INSERT INTO audit (parcel_id) VALUES (?)", claim.id());
     }
 
