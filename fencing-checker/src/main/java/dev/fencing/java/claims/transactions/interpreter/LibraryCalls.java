@@ -48,6 +48,14 @@ record LibraryCalls(Interpreter run) {
     }
 
     private Optional<List<State.Result>> known(Invocation call, State entry) {
+        // A generated accessor has no body either, and may have the name of a library's method.
+        if (call.body()
+                .field(call.call())
+                .filter(field ->
+                        run.model.graph().isApplication(field.in().type().qualifiedName()))
+                .isPresent()) {
+            return Optional.empty();
+        }
         return KnownValues.call(call.owner(), call.name(), call.receiver(), call.arguments())
                 .map(value -> {
                     State state = run.tracker.tests.usedOtherwise(
