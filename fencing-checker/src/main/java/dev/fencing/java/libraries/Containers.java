@@ -122,6 +122,11 @@ public final class Containers {
                 : mayChange && method.equals("asList");
     }
 
+    /** Whether a static method makes a collection whose only element is its argument. */
+    public static boolean listsOneElement(String simpleType, String method) {
+        return simpleType.equals("Collections") && (method.equals("singleton") || method.equals("singletonList"));
+    }
+
     public static boolean testsForNull(String method) {
         return method.equals("isNull") || method.equals("nonNull") || method.equals("notNull");
     }

@@ -132,6 +132,29 @@ class KeyLists {
         }
     }
 
+    // expect: none
+    void aSingleton(FencingToken token, String sku) {
+        if (items.clear(Collections.singleton(sku), token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
+    // expect: PartlyRejectedWrite
+    void aVariableWithAnArray(FencingToken token, String[] all) {
+        Set<String> skus = Set.of(all);
+        if (items.clear(skus, token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
+    // expect: PartlyRejectedWrite
+    void anOptionalSet(FencingToken token, Set<String> all) {
+        Optional<Set<String>> skus = Optional.ofNullable(all);
+        if (items.clear(skus.orElseThrow(), token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
     // expect: PartlyRejectedWrite
     void aVariableWithTwo(FencingToken token, String sku, String other) {
         Set<String> skus = Set.of(sku, other);

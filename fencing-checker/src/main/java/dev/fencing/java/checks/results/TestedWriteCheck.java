@@ -13,8 +13,12 @@ import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.summaries.BodyCalls;
 import dev.fencing.java.jobs.summaries.MethodSummaries;
 import dev.fencing.java.libraries.Callbacks;
+import dev.fencing.java.libraries.Containers;
 import dev.fencing.java.libraries.Operation;
+import dev.fencing.java.program.calls.TypedBody;
+import dev.fencing.java.program.resolve.Names;
 import dev.fencing.java.program.resolve.ProgramIndex;
+import dev.fencing.java.program.resolve.StaticType;
 import dev.fencing.java.syntax.cfg.Fixpoint;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Statement;
@@ -34,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -101,12 +106,32 @@ public final class TestedWriteCheck {
     }
 
     /** For a list such as {@code Set.of(sku)}, a comparison with 0 is complete. */
-    private static boolean passesOneKey(MethodState body, Expression write) {
-        return Trees.find(write, Expression.class)
-                .map(body.syntax()::inlined)
-                .anyMatch(each -> each instanceof Expression.Call call
-                        && Callbacks.wraps(call.name())
-                        && call.arguments().size() == 1);
+    private static boolean passesOneKey(MethodState state, Expression write) {
+        TypedBody body = state.typed();
+        List<Expression> arguments = write instanceof Expression.Call call ? call.arguments() : List.of();
+        Optional<Callee> callee = state.site(write).flatMap(CallSite::callee);
+        List<Expression> lists = IntStream.range(0, arguments.size())
+                .filter(position ->
+                        callee.stream().noneMatch(each -> each.epochs().contains(position)))
+                .mapToObj(position -> body.syntax().inlined(arguments.get(position)))
+                .filter(each -> isListOfOne(body, each)
+                        || !Containers.isValue(body.type(each).name()))
+                .toList();
+        return (!lists.isEmpty() && lists.stream().allMatch(each -> isListOfOne(body, each)))
+                || Trees.find(write, Expression.Call.class)
+                        .anyMatch(call ->
+                                Callbacks.wraps(call.name()) && call.arguments().size() == 1);
+    }
+
+    /** An array gives the list all of its elements, so the argument must be known to be none. */
+    private static boolean isListOfOne(TypedBody body, Expression value) {
+        if (!(value instanceof Expression.Call call) || call.arguments().size() != 1) {
+            return false;
+        }
+        String owner = Names.simple(body.owner(call));
+        StaticType element = body.type(call.arguments().getFirst());
+        return Containers.listsOneElement(owner, call.name())
+                || (Containers.listsElements(owner, call.name(), true) && element.isKnown() && !element.isContainer());
     }
 
     private static Problem retried(Expression write) {
