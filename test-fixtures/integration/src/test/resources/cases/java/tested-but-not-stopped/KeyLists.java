@@ -173,4 +173,24 @@ class KeyLists {
             throw new IllegalStateException("fenced out");
         }
     }
+
+    // expect: PartlyRejectedWrite
+    void anArray(FencingToken token, String[] all) {
+        if (items.clear(Set.of(all), token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
+    // expect: PartlyRejectedWrite
+    void theKeysOfOneGroup(FencingToken token, String skus) {
+        if (items.clear(Group.of(skus).skus(), token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
+    record Group(Set<String> skus) {
+        static Group of(String skus) {
+            return new Group(Set.of(skus.split(",")));
+        }
+    }
 }

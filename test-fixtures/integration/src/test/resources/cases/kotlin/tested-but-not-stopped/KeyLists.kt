@@ -3,6 +3,8 @@ package shop
 import dev.fencing.annotations.FencedWrite
 import dev.fencing.annotations.FencingEpoch
 import dev.fencing.runtime.FencingToken
+import java.util.Collections
+import java.util.Optional
 import org.springframework.jdbc.core.JdbcTemplate
 
 class KeyLists(private val items: Items, private val jdbc: JdbcTemplate) {
@@ -88,5 +90,57 @@ class KeyLists(private val items: Items, private val jdbc: JdbcTemplate) {
     // expect: none
     fun aListOfOne(token: FencingToken, sku: String) {
         if (items.clear(setOf(sku), token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: none
+    fun aVariableWithOne(token: FencingToken, sku: String) {
+        val skus = setOf(sku)
+        if (items.clear(skus, token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: none
+    fun aSingleton(token: FencingToken, sku: String) {
+        if (items.clear(Collections.singleton(sku), token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: PartlyRejectedWrite
+    fun aVariableWithAnArray(token: FencingToken, all: Array<String>) {
+        val skus = setOf(*all)
+        if (items.clear(skus, token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: PartlyRejectedWrite
+    fun anOptionalSet(token: FencingToken, all: Set<String>?) {
+        val skus = Optional.ofNullable(all)
+        if (items.clear(skus.orElseThrow(), token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: PartlyRejectedWrite
+    fun aVariableWithTwo(token: FencingToken, sku: String, other: String) {
+        val skus = setOf(sku, other)
+        if (items.clear(skus, token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: PartlyRejectedWrite
+    fun aVariableThatIsReplaced(token: FencingToken, sku: String, variants: Set<String>) {
+        var skus = setOf(sku)
+        if (variants.isNotEmpty()) skus = variants
+        if (items.clear(skus, token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: PartlyRejectedWrite
+    fun anArray(token: FencingToken, all: Array<String>) {
+        if (items.clear(setOf(*all), token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: PartlyRejectedWrite
+    fun theKeysOfOneGroup(token: FencingToken, skus: String) {
+        if (items.clear(Group.of(skus).skus, token.epoch()) == 0) error("fenced out")
+    }
+
+    class Group(val skus: Set<String>) {
+        companion object {
+            fun of(skus: String) = Group(skus.split(",").toSet())
+        }
     }
 }

@@ -12,7 +12,6 @@ import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.summaries.BodyCalls;
 import dev.fencing.java.jobs.summaries.MethodSummaries;
-import dev.fencing.java.libraries.Callbacks;
 import dev.fencing.java.libraries.Containers;
 import dev.fencing.java.libraries.Operation;
 import dev.fencing.java.program.calls.TypedBody;
@@ -118,9 +117,14 @@ public final class TestedWriteCheck {
                         || !Containers.isValue(body.type(each).name()))
                 .toList();
         return (!lists.isEmpty() && lists.stream().allMatch(each -> isListOfOne(body, each)))
-                || Trees.find(write, Expression.Call.class)
-                        .anyMatch(call ->
-                                Callbacks.wraps(call.name()) && call.arguments().size() == 1);
+                || Trees.find(write, Expression.Call.class).anyMatch(call -> spellsListOfOne(body, call));
+    }
+
+    /** Such a list may be anywhere in the write, as in {@code sql(text).param("skus", List.of(sku)).update()}. */
+    private static boolean spellsListOfOne(TypedBody body, Expression.Call call) {
+        return call.arguments().size() == 1
+                && Containers.listsElements(Names.simple(body.owner(call)), call.name(), false)
+                && !body.type(call.arguments().getFirst()).isContainer();
     }
 
     /** An array gives the list all of its elements, so the argument must be known to be none. */
