@@ -34,4 +34,9 @@ interface Items extends JpaRepository<Item, String> {
     @Modifying
     @Query("UPDATE Item i SET i.quantity = 0, i.writerEpoch = :epoch WHERE i.sku IN :skus AND i.writerEpoch <= :epoch")
     int clear(Set<String> skus, @FencingEpoch long epoch);
+
+    @FencedWrite("inventory")
+    @Modifying
+    @Query("UPDATE Item i SET i.quantity = 0, i.writerEpoch = :epoch WHERE i.sku IN (:first, :second) AND i.target IN :targets AND i.writerEpoch <= :epoch")
+    int clearBoth(String first, String second, Set<Integer> targets, @FencingEpoch long epoch);
 }

@@ -3,6 +3,7 @@ package shop;
 import dev.fencing.annotations.*;
 import dev.fencing.runtime.*;
 import java.util.*;
+import java.util.stream.*;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 class KeyLists {
@@ -184,6 +185,20 @@ class KeyLists {
     // expect: PartlyRejectedWrite
     void theKeysOfOneGroup(FencingToken token, String skus) {
         if (items.clear(Group.of(skus).skus(), token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
+    // expect: none
+    void aStreamOfOne(FencingToken token, String sku) {
+        if (items.clear(Stream.of(sku).collect(Collectors.toSet()), token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
+    // expect: PartlyRejectedWrite
+    void twoKeysBesideASingleton(FencingToken token, String first, String second) {
+        if (items.clearBoth(first, second, Collections.singleton(3), token.epoch()) == 0) {
             throw new IllegalStateException("fenced out");
         }
     }

@@ -53,4 +53,9 @@ interface Items : JpaRepository<Item, String> {
     @Modifying
     @Query("UPDATE Item i SET i.quantity = 0, i.writerEpoch = :epoch WHERE i.sku IN :skus AND i.writerEpoch <= :epoch")
     fun clear(skus: Set<String>, @FencingEpoch epoch: Long): Int
+
+    @FencedWrite("inventory")
+    @Modifying
+    @Query("UPDATE Item i SET i.quantity = 0, i.writerEpoch = :epoch WHERE i.sku IN (:first, :second) AND i.target IN :targets AND i.writerEpoch <= :epoch")
+    fun clearBoth(first: String, second: String, targets: Set<Int>, @FencingEpoch epoch: Long): Int
 }

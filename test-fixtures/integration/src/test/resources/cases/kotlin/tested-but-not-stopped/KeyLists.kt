@@ -5,6 +5,8 @@ import dev.fencing.annotations.FencingEpoch
 import dev.fencing.runtime.FencingToken
 import java.util.Collections
 import java.util.Optional
+import java.util.stream.Collectors
+import java.util.stream.Stream
 import org.springframework.jdbc.core.JdbcTemplate
 
 class KeyLists(private val items: Items, private val jdbc: JdbcTemplate) {
@@ -136,6 +138,16 @@ class KeyLists(private val items: Items, private val jdbc: JdbcTemplate) {
     // expect: PartlyRejectedWrite
     fun theKeysOfOneGroup(token: FencingToken, skus: String) {
         if (items.clear(Group.of(skus).skus, token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: none
+    fun aStreamOfOne(token: FencingToken, sku: String) {
+        if (items.clear(Stream.of(sku).collect(Collectors.toSet()), token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: PartlyRejectedWrite
+    fun twoKeysBesideASingleton(token: FencingToken, first: String, second: String) {
+        if (items.clearBoth(first, second, Collections.singleton(3), token.epoch()) == 0) error("fenced out")
     }
 
     class Group(val skus: Set<String>) {

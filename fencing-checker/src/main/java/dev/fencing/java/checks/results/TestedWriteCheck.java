@@ -12,6 +12,7 @@ import dev.fencing.java.flow.state.MethodState;
 import dev.fencing.java.flow.state.Problem;
 import dev.fencing.java.jobs.summaries.BodyCalls;
 import dev.fencing.java.jobs.summaries.MethodSummaries;
+import dev.fencing.java.libraries.Callbacks;
 import dev.fencing.java.libraries.Containers;
 import dev.fencing.java.libraries.Operation;
 import dev.fencing.java.program.calls.TypedBody;
@@ -106,25 +107,35 @@ public final class TestedWriteCheck {
 
     /** For a list such as {@code Set.of(sku)}, a comparison with 0 is complete. */
     private static boolean passesOneKey(MethodState state, Expression write) {
+        return passesOnlyListsOfOne(state, write)
+                || Trees.find(write, Expression.Call.class).anyMatch(call -> wrapsOneElement(state.typed(), call));
+    }
+
+    private static boolean passesOnlyListsOfOne(MethodState state, Expression write) {
         TypedBody body = state.typed();
         List<Expression> arguments = write instanceof Expression.Call call ? call.arguments() : List.of();
         Optional<Callee> callee = state.site(write).flatMap(CallSite::callee);
-        List<Expression> lists = IntStream.range(0, arguments.size())
+        List<Expression> inputs = IntStream.range(0, arguments.size())
                 .filter(position ->
                         callee.stream().noneMatch(each -> each.epochs().contains(position)))
                 .mapToObj(position -> body.syntax().inlined(arguments.get(position)))
-                .filter(each -> isListOfOne(body, each)
-                        || !Containers.isValue(body.type(each).name()))
                 .toList();
-        return (!lists.isEmpty() && lists.stream().allMatch(each -> isListOfOne(body, each)))
-                || Trees.find(write, Expression.Call.class).anyMatch(call -> spellsListOfOne(body, call));
+        List<Expression> others =
+                inputs.stream().filter(each -> !isListOfOne(body, each)).toList();
+        // Two further values could be the keys, and so could the contents of any other object.
+        return others.size() < inputs.size()
+                && others.size() <= 1
+                && others.stream()
+                        .allMatch(each -> Containers.isValue(body.type(each).name()));
     }
 
-    /** Such a list may be anywhere in the write, as in {@code sql(text).param("skus", List.of(sku)).update()}. */
-    private static boolean spellsListOfOne(TypedBody body, Expression.Call call) {
-        return call.arguments().size() == 1
-                && Containers.listsElements(Names.simple(body.owner(call)), call.name(), false)
-                && !body.type(call.arguments().getFirst()).isContainer();
+    /** Such a call may be anywhere in the write, as in {@code sql(text).param("skus", List.of(sku)).update()}. */
+    private static boolean wrapsOneElement(TypedBody body, Expression.Call call) {
+        if (!Callbacks.wraps(call.name()) || call.arguments().size() != 1) {
+            return false;
+        }
+        StaticType element = body.type(call.arguments().getFirst());
+        return Containers.isContainer(body.owner(call)) && (!element.isContainer() || element.guessed());
     }
 
     /** An array gives the list all of its elements, so the argument must be known to be none. */
