@@ -255,6 +255,7 @@ final class LimitsTest {
                 .containsExactly(Rule.MissingEpochPredicate);
     }
 
+    @Tag("slow")
     @Test
     void everyRowOfALongInsertIsChecked() {
         String rows = "('abcdefghijklmnopqrstuvwxyz', 0), ".repeat(6_000);
@@ -270,6 +271,7 @@ final class LimitsTest {
                 .containsExactly(Rule.MissingEpochPredicate);
     }
 
+    @Tag("slow")
     @Test
     void oneFindingCoversTheInsertsPastTheLimit() {
         String insert = "INSERT INTO inventory (writer_epoch) VALUES (7);\n";

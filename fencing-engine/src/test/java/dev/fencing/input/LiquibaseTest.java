@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -289,6 +290,7 @@ class LiquibaseTest {
         Files.writeString(root.resolve(path), text);
     }
 
+    @Tag("slow")
     @Test
     void noTextIsLostAtTheParsersBufferBoundaries() throws IOException {
         String sql = "DELETE FROM stock WHERE a < 1;\r\n".repeat(300);

@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Skipping the second parse of a statement gives the same steps as parsing it. */
 final class ParsedScriptTest {
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mysql", "sqlserver", "oracle"})
     void stepsMatchAFullParseForAllLabelledScripts(String dialect) throws IOException {

@@ -26,9 +26,11 @@ import net.sf.jsqlparser.statement.select.FromItem;
 import net.sf.jsqlparser.statement.select.ParenthesedFromItem;
 import net.sf.jsqlparser.statement.select.PlainSelect;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the tables and aliases that this parser and JSqlParser find in each SELECT that JSqlParser accepts. */
+@Tag("slow")
 final class JSqlParserComparisonTest {
 
     private static final Path CASES = Path.of("../test-fixtures/integration/src/test/resources/cases/sql");
