@@ -37,6 +37,11 @@ interface Items extends JpaRepository<Item, String> {
 
     @FencedWrite("inventory")
     @Modifying
+    @Query("UPDATE Item i SET i.quantity = 0, i.writerEpoch = :epoch WHERE i.sku IN :ids AND i.writerEpoch <= :epoch")
+    int clearBinary(List<byte[]> ids, @FencingEpoch long epoch);
+
+    @FencedWrite("inventory")
+    @Modifying
     @Query("UPDATE Item i SET i.quantity = 0, i.writerEpoch = :epoch WHERE i.sku IN (:first, :second) AND i.target IN :targets AND i.writerEpoch <= :epoch")
     int clearBoth(String first, String second, Set<Integer> targets, @FencingEpoch long epoch);
 }

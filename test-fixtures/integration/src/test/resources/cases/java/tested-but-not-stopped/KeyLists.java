@@ -203,6 +203,20 @@ class KeyLists {
         }
     }
 
+    // expect: none
+    void oneBinaryKey(FencingToken token, byte[] id) {
+        if (items.clearBinary(List.of(id), token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
+    // expect: PartlyRejectedWrite
+    void anArrayOfBinaryKeys(FencingToken token, byte[][] ids) {
+        if (items.clearBinary(List.of(ids), token.epoch()) == 0) {
+            throw new IllegalStateException("fenced out");
+        }
+    }
+
     record Group(Set<String> skus) {
         static Group of(String skus) {
             return new Group(Set.of(skus.split(",")));

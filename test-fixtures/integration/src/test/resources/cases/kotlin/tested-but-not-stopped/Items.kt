@@ -56,6 +56,11 @@ interface Items : JpaRepository<Item, String> {
 
     @FencedWrite("inventory")
     @Modifying
+    @Query("UPDATE Item i SET i.quantity = 0, i.writerEpoch = :epoch WHERE i.sku IN :ids AND i.writerEpoch <= :epoch")
+    fun clearBinary(ids: List<ByteArray>, @FencingEpoch epoch: Long): Int
+
+    @FencedWrite("inventory")
+    @Modifying
     @Query("UPDATE Item i SET i.quantity = 0, i.writerEpoch = :epoch WHERE i.sku IN (:first, :second) AND i.target IN :targets AND i.writerEpoch <= :epoch")
     fun clearBoth(first: String, second: String, targets: Set<Int>, @FencingEpoch epoch: Long): Int
 }

@@ -150,6 +150,16 @@ class KeyLists(private val items: Items, private val jdbc: JdbcTemplate) {
         if (items.clearBoth(first, second, Collections.singleton(3), token.epoch()) == 0) error("fenced out")
     }
 
+    // expect: none
+    fun oneBinaryKey(token: FencingToken, id: ByteArray) {
+        if (items.clearBinary(listOf(id), token.epoch()) == 0) error("fenced out")
+    }
+
+    // expect: PartlyRejectedWrite
+    fun anArrayOfBinaryKeys(token: FencingToken, ids: Array<ByteArray>) {
+        if (items.clearBinary(listOf(*ids), token.epoch()) == 0) error("fenced out")
+    }
+
     class Group(val skus: Set<String>) {
         companion object {
             fun of(skus: String) = Group(skus.split(",").toSet())

@@ -135,7 +135,7 @@ public final class TestedWriteCheck {
             return false;
         }
         StaticType element = body.type(call.arguments().getFirst());
-        return Containers.isContainer(body.owner(call)) && (!element.isContainer() || element.guessed());
+        return Containers.isContainer(body.owner(call)) && (isOneElement(element) || element.guessed());
     }
 
     /** An array gives the list all of its elements, so the argument must be known to be none. */
@@ -146,7 +146,12 @@ public final class TestedWriteCheck {
         String owner = Names.simple(body.owner(call));
         StaticType element = body.type(call.arguments().getFirst());
         return Containers.listsOneElement(owner, call.name())
-                || (Containers.listsElements(owner, call.name(), true) && element.isKnown() && !element.isContainer());
+                || (Containers.listsElements(owner, call.name(), true) && element.isKnown() && isOneElement(element));
+    }
+
+    /** A {@code byte[]} is a binary key, and varargs do not spread it. */
+    private static boolean isOneElement(StaticType type) {
+        return !type.isContainer() || type.name().equals("byte[]");
     }
 
     private static Problem retried(Expression write) {
