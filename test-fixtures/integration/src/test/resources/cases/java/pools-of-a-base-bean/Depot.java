@@ -29,10 +29,17 @@ abstract class Dao {
 class DepotDao extends Dao {
     @Autowired @Qualifier("shopJdbc") JdbcTemplate second;
 
-    DepotDao(@Qualifier("depotJdbc") JdbcTemplate jdbc) { super(jdbc); }
+    protected final JdbcTemplate copy;
+
+    DepotDao(@Qualifier("depotJdbc") JdbcTemplate template) {
+        super(template);
+        copy = jdbc;
+    }
 
     JdbcTemplate first() { return jdbc; }
     JdbcTemplate second() { return second; }
+    void byCopy() { copy.update("UPDATE parcel SET weight = 14"); }
+    void byFirst() { first().update("UPDATE parcel SET weight = 11"); }
 
     @Repository
     static class NestedShop extends Dao {
@@ -56,6 +63,10 @@ class ShopDao extends DepotDao {
     ShopDao(@Qualifier("shopJdbc") JdbcTemplate jdbc) { super(jdbc); }
 
     void byOwn() { jdbc.update("UPDATE parcel SET weight = 1"); }
+    void byOwnCopy() { copy.update("UPDATE parcel SET weight = 15"); }
+    void byEitherCopy(boolean own) { (own ? copy : depotDao.copy).update("UPDATE parcel SET weight = 16"); }
+    void byGetter() { first().update("UPDATE parcel SET weight = 12"); }
+    void byGetterOrFirst(boolean own) { (own ? first() : depotDao.first()).update("UPDATE parcel SET weight = 13"); }
     void byOwnOrFirst(boolean own) { (own ? jdbc : depotDao.first()).update("UPDATE parcel SET weight = 3"); }
 }
 
@@ -103,6 +114,7 @@ class BelowImported extends Imported {
 @Service
 class Nightly {
     @Autowired ShopDao shop;
+    @Autowired DepotDao depotDao;
     @Autowired BorrowsSecond borrowsSecond;
     @Autowired BorrowsFirst borrowsFirst;
     @Autowired BelowImported belowImported;
@@ -113,6 +125,12 @@ class Nightly {
     public void onItsOwnPool() {
         // expect: none
         shop.byOwn();
+
+        // expect: none
+        shop.byGetter();
+
+        // expect: none
+        shop.byOwnCopy();
 
         // expect: none
         borrowsSecond.write();
@@ -131,6 +149,18 @@ class Nightly {
     public void onTheOtherPool() {
         // expect: UnfencedWrite
         shop.byOwnOrFirst(false);
+
+        // expect: UnfencedWrite
+        shop.byGetterOrFirst(false);
+
+        // expect: UnfencedWrite
+        depotDao.byFirst();
+
+        // expect: UnfencedWrite
+        shop.byEitherCopy(false);
+
+        // expect: UnfencedWrite
+        depotDao.byCopy();
 
         // expect: UnfencedWrite
         borrowsFirst.write();

@@ -204,8 +204,9 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
                 return Optional.of(next);
             }
             origins.add(next);
-            sources.get().forEach(pending::add);
-            objects.addOwnerOf(next);
+            List<Mention> values = sources.get().toList();
+            values.forEach(pending::add);
+            objects.addOwnerOf(next, values);
             passedToSuper.forEach(pending::add);
         }
         return Optional.empty();

@@ -34,6 +34,9 @@ final class TracedObjects {
     /** The classes whose constructors the trace has passed. */
     private final Set<String> constructed = new HashSet<>();
 
+    /** The code that runs on an object which is already noted: a called method, or what assigns that object's field. */
+    private final Set<Member> entered = new HashSet<>();
+
     private boolean isOutdated;
 
     TracedObjects(CallGraph graph) {
@@ -41,7 +44,7 @@ final class TracedObjects {
     }
 
     /** Notes the object in an expression such as {@code jdbc}, {@code jdbc()} or {@code orders.jdbc()}. */
-    void addOwnerOf(Mention use) {
+    void addOwnerOf(Mention use, List<Mention> sources) {
         TypedBody body = graph.body(use.member());
         boolean hasReceiver = use.at() instanceof Expression.Call || use.at() instanceof Expression.Select;
         if (hasReceiver && !Trees.isItself(body.receiver(use.at()))) {
@@ -51,17 +54,33 @@ final class TracedObjects {
                 add(heirs, type);
             }
         } else if (hasReceiver || body.field(use.at()).isPresent()) {
-            for (Known each : graph.module().withEnclosing(use.member().in())) {
-                String type = each.type().qualifiedName();
-                if (mayInherit(type, use)) {
-                    add(heirs, type);
-                    if (!each.isAbstract()) {
-                        add(candidates, type);
-                    }
-                }
-                if (SourceText.hasModifier(each.file(), each.type().span(), "static")) {
-                    break;
-                }
+            addThis(use);
+        }
+        if (use.at() instanceof Expression.Call call) {
+            entered.addAll(body.targets(call));
+        }
+        body.field(use.at())
+                .ifPresent(field -> sources.stream()
+                        .map(Mention::member)
+                        .filter(each ->
+                                each.className().equals(field.in().type().qualifiedName()))
+                        .forEach(entered::add));
+    }
+
+    /** Notes the object that runs the code, and those that enclose it. */
+    private void addThis(Mention use) {
+        for (Known each : graph.module().withEnclosing(use.member().in())) {
+            String type = each.type().qualifiedName();
+            if (mayInherit(type, use)) {
+                add(heirs, type);
+            }
+            boolean isNoted =
+                    entered.contains(use.member()) && type.equals(use.member().className());
+            if (!isNoted && !each.isAbstract()) {
+                add(candidates, type);
+            }
+            if (SourceText.hasModifier(each.file(), each.type().span(), "static")) {
+                break;
             }
         }
     }
