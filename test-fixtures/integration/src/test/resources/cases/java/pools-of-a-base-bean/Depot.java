@@ -29,13 +29,17 @@ abstract class Dao {
 class DepotDao extends Dao {
     @Autowired @Qualifier("shopJdbc") JdbcTemplate second;
 
+    protected static JdbcTemplate shared;
     protected final JdbcTemplate copy;
+    protected JdbcTemplate lent;
 
     DepotDao(@Qualifier("depotJdbc") JdbcTemplate template) {
         super(template);
         copy = jdbc;
     }
 
+    void share() { shared = jdbc; }
+    void lendTo(DepotDao other) { other.lent = jdbc; }
     JdbcTemplate first() { return jdbc; }
     JdbcTemplate second() { return second; }
     void byCopy() { copy.update("UPDATE parcel SET weight = 14"); }
@@ -65,6 +69,8 @@ class ShopDao extends DepotDao {
     void byOwn() { jdbc.update("UPDATE parcel SET weight = 1"); }
     void byOwnCopy() { copy.update("UPDATE parcel SET weight = 15"); }
     void byEitherCopy(boolean own) { (own ? copy : depotDao.copy).update("UPDATE parcel SET weight = 16"); }
+    void byShared() { shared.update("UPDATE parcel SET weight = 17"); }
+    void byLent() { lent.update("UPDATE parcel SET weight = 18"); }
     void byGetter() { first().update("UPDATE parcel SET weight = 12"); }
     void byGetterOrFirst(boolean own) { (own ? first() : depotDao.first()).update("UPDATE parcel SET weight = 13"); }
     void byOwnOrFirst(boolean own) { (own ? jdbc : depotDao.first()).update("UPDATE parcel SET weight = 3"); }
@@ -161,6 +167,14 @@ class Nightly {
 
         // expect: UnfencedWrite
         depotDao.byCopy();
+
+        depotDao.share();
+        // expect: UnfencedWrite
+        shop.byShared();
+
+        depotDao.lendTo(shop);
+        // expect: UnfencedWrite
+        shop.byLent();
 
         // expect: UnfencedWrite
         borrowsFirst.write();

@@ -34,7 +34,7 @@ final class TracedObjects {
     /** The classes whose constructors the trace has passed. */
     private final Set<String> constructed = new HashSet<>();
 
-    /** The code that runs on an object which is already noted: a called method, or what assigns that object's field. */
+    /** The code that runs on an object which is already noted: a called method, or what assigns its final field. */
     private final Set<Member> entered = new HashSet<>();
 
     private boolean isOutdated;
@@ -59,7 +59,9 @@ final class TracedObjects {
         if (use.at() instanceof Expression.Call call) {
             entered.addAll(body.targets(call));
         }
+        // Unless the field is final, another object may have assigned it.
         body.field(use.at())
+                .filter(field -> field.field().isFinal())
                 .ifPresent(field -> sources.stream()
                         .map(Mention::member)
                         .filter(each ->
