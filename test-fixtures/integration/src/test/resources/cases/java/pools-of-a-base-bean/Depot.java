@@ -1,6 +1,7 @@
 package com.example.depot;
 
 import dev.fencing.annotations.*;
+import java.util.*;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.annotation.*;
 import org.springframework.context.annotation.*;
@@ -30,14 +31,22 @@ class DepotDao extends Dao {
     @Autowired @Qualifier("shopJdbc") JdbcTemplate second;
 
     protected static JdbcTemplate shared;
+    protected static JdbcTemplate last;
+    protected static final List<JdbcTemplate> all = new ArrayList<>();
+    protected final List<JdbcTemplate> targets = new ArrayList<>();
     protected final JdbcTemplate copy;
+    protected JdbcTemplate lateCopy;
     protected JdbcTemplate lent;
 
     DepotDao(@Qualifier("depotJdbc") JdbcTemplate template) {
         super(template);
         copy = jdbc;
+        last = template;
+        all.add(jdbc);
     }
 
+    @Autowired void init() { this.lateCopy = jdbc; }
+    void addTo(DepotDao other) { other.targets.add(jdbc); }
     void share() { shared = jdbc; }
     void lendTo(DepotDao other) { other.lent = jdbc; }
     JdbcTemplate first() { return jdbc; }
@@ -71,6 +80,10 @@ class ShopDao extends DepotDao {
     void byEitherCopy(boolean own) { (own ? copy : depotDao.copy).update("UPDATE parcel SET weight = 16"); }
     void byShared() { shared.update("UPDATE parcel SET weight = 17"); }
     void byLent() { lent.update("UPDATE parcel SET weight = 18"); }
+    void byLast() { last.update("UPDATE parcel SET weight = 19"); }
+    void byAll() { for (JdbcTemplate each : all) each.update("UPDATE parcel SET weight = 20"); }
+    void byTargets() { for (JdbcTemplate each : targets) each.update("UPDATE parcel SET weight = 21"); }
+    void byLateCopy() { lateCopy.update("UPDATE parcel SET weight = 22"); }
     void byGetter() { first().update("UPDATE parcel SET weight = 12"); }
     void byGetterOrFirst(boolean own) { (own ? first() : depotDao.first()).update("UPDATE parcel SET weight = 13"); }
     void byOwnOrFirst(boolean own) { (own ? jdbc : depotDao.first()).update("UPDATE parcel SET weight = 3"); }
@@ -139,6 +152,9 @@ class Nightly {
         shop.byOwnCopy();
 
         // expect: none
+        shop.byLateCopy();
+
+        // expect: none
         borrowsSecond.write();
 
         // expect: none
@@ -175,6 +191,16 @@ class Nightly {
         depotDao.lendTo(shop);
         // expect: UnfencedWrite
         shop.byLent();
+
+        depotDao.addTo(shop);
+        // expect: UnfencedWrite
+        shop.byTargets();
+
+        // expect: UnfencedWrite
+        shop.byLast();
+
+        // expect: UnfencedWrite
+        shop.byAll();
 
         // expect: UnfencedWrite
         borrowsFirst.write();

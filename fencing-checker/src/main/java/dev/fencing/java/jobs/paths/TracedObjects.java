@@ -5,6 +5,7 @@ import dev.fencing.java.program.calls.TypedBody;
 import dev.fencing.java.program.resolve.Member;
 import dev.fencing.java.program.resolve.NameIndex.Mention;
 import dev.fencing.java.program.resolve.ProgramIndex.Known;
+import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 import dev.fencing.java.syntax.scope.SourceText;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Trees;
@@ -34,7 +35,7 @@ final class TracedObjects {
     /** The classes whose constructors the trace has passed. */
     private final Set<String> constructed = new HashSet<>();
 
-    /** The code that runs on an object which is already noted: a called method, or what assigns its final field. */
+    /** The code that runs on an object which is already noted: a called method, or what fills that object's field. */
     private final Set<Member> entered = new HashSet<>();
 
     private boolean isOutdated;
@@ -46,7 +47,7 @@ final class TracedObjects {
     /** Notes the object in an expression such as {@code jdbc}, {@code jdbc()} or {@code orders.jdbc()}. */
     void addOwnerOf(Mention use, List<Mention> sources) {
         TypedBody body = graph.body(use.member());
-        boolean hasReceiver = use.at() instanceof Expression.Call || use.at() instanceof Expression.Select;
+        boolean hasReceiver = hasReceiver(use.at());
         if (hasReceiver && !Trees.isItself(body.receiver(use.at()))) {
             String type = body.type(body.receiver(use.at())).name();
             add(candidates, type);
@@ -59,14 +60,34 @@ final class TracedObjects {
         if (use.at() instanceof Expression.Call call) {
             entered.addAll(body.targets(call));
         }
-        // Unless the field is final, another object may have assigned it.
-        body.field(use.at())
-                .filter(field -> field.field().isFinal())
-                .ifPresent(field -> sources.stream()
-                        .map(Mention::member)
-                        .filter(each ->
-                                each.className().equals(field.in().type().qualifiedName()))
-                        .forEach(entered::add));
+        body.field(use.at()).ifPresent(field -> addWritersOf(field, sources));
+    }
+
+    /** Notes the code that fills a field. If other objects share the field, it may run on any object of its class. */
+    private void addWritersOf(KnownField field, List<Mention> sources) {
+        String owner = field.in().type().qualifiedName();
+        List<Member> writers = sources.stream()
+                .map(Mention::member)
+                .filter(each -> each.className().equals(owner))
+                .toList();
+        boolean isShared = field.isStatic() || writers.stream().anyMatch(each -> usesOnOtherObject(each, field));
+        if (!isShared) {
+            entered.addAll(writers);
+        } else if (!field.in().isAbstract()) {
+            add(candidates, owner);
+        }
+    }
+
+    private boolean usesOnOtherObject(Member member, KnownField field) {
+        TypedBody body = graph.body(member);
+        return body.syntax().expressions().stream()
+                .filter(each -> hasReceiver(each) && !Trees.isItself(body.receiver(each)))
+                .flatMap(each -> body.field(each).stream())
+                .anyMatch(each -> each.qualifiedName().equals(field.qualifiedName()));
+    }
+
+    private static boolean hasReceiver(Expression value) {
+        return value instanceof Expression.Call || value instanceof Expression.Select;
     }
 
     /** Notes the object that runs the code, and those that enclose it. */
