@@ -26,6 +26,12 @@ abstract class Dao {
     Dao(JdbcTemplate jdbc) { this.jdbc = jdbc; }
 }
 
+class Registry {
+    static final List<JdbcTemplate> all = new ArrayList<>();
+    static final List<JdbcTemplate> spare = new ArrayList<>();
+    static JdbcTemplate fallback;
+}
+
 @Repository
 class DepotDao extends Dao {
     @Autowired @Qualifier("shopJdbc") JdbcTemplate second;
@@ -37,18 +43,29 @@ class DepotDao extends Dao {
     protected final JdbcTemplate copy;
     protected JdbcTemplate lateCopy;
     protected JdbcTemplate lent;
+    protected JdbcTemplate given;
+    protected final JdbcTemplate compared;
+    protected final List<JdbcTemplate> spare = Registry.spare;
 
     DepotDao(@Qualifier("depotJdbc") JdbcTemplate template) {
         super(template);
         copy = jdbc;
         last = template;
         all.add(jdbc);
+        compared = template;
+        spare.add(template);
+        Registry.all.add(template);
+        Registry.fallback = template;
     }
 
     @Autowired void init() { this.lateCopy = jdbc; }
     void addTo(DepotDao other) { other.targets.add(jdbc); }
     void share() { shared = jdbc; }
     void lendTo(DepotDao other) { other.lent = jdbc; }
+    void giveTo(DepotDao other) { given = jdbc; other.take(jdbc); }
+    void take(JdbcTemplate template) { given = template; }
+    boolean hasPoolOf(DepotDao other) { return compared == other.compared; }
+    List<JdbcTemplate> registered() { return Registry.all; }
     JdbcTemplate first() { return jdbc; }
     JdbcTemplate second() { return second; }
     void byCopy() { copy.update("UPDATE parcel SET weight = 14"); }
@@ -84,6 +101,11 @@ class ShopDao extends DepotDao {
     void byAll() { for (JdbcTemplate each : all) each.update("UPDATE parcel SET weight = 20"); }
     void byTargets() { for (JdbcTemplate each : targets) each.update("UPDATE parcel SET weight = 21"); }
     void byLateCopy() { lateCopy.update("UPDATE parcel SET weight = 22"); }
+    void byGiven() { given.update("UPDATE parcel SET weight = 23"); }
+    void byRegistry() { for (JdbcTemplate each : registered()) each.update("UPDATE parcel SET weight = 24"); }
+    void bySpare() { for (JdbcTemplate each : spare) each.update("UPDATE parcel SET weight = 25"); }
+    void byOwnOrFallback(boolean own) { (own ? copy : Registry.fallback).update("UPDATE parcel SET weight = 26"); }
+    void byCompared() { compared.update("UPDATE parcel SET weight = 27"); }
     void byGetter() { first().update("UPDATE parcel SET weight = 12"); }
     void byGetterOrFirst(boolean own) { (own ? first() : depotDao.first()).update("UPDATE parcel SET weight = 13"); }
     void byOwnOrFirst(boolean own) { (own ? jdbc : depotDao.first()).update("UPDATE parcel SET weight = 3"); }
@@ -155,6 +177,9 @@ class Nightly {
         shop.byLateCopy();
 
         // expect: none
+        shop.byCompared();
+
+        // expect: none
         borrowsSecond.write();
 
         // expect: none
@@ -195,6 +220,19 @@ class Nightly {
         depotDao.addTo(shop);
         // expect: UnfencedWrite
         shop.byTargets();
+
+        depotDao.giveTo(shop);
+        // expect: UnfencedWrite
+        shop.byGiven();
+
+        // expect: UnfencedWrite
+        shop.byRegistry();
+
+        // expect: UnfencedWrite
+        shop.bySpare();
+
+        // expect: UnfencedWrite
+        shop.byOwnOrFallback(false);
 
         // expect: UnfencedWrite
         shop.byLast();

@@ -181,7 +181,7 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
     }
 
     private Optional<Mention> traceToOtherPool(Mention start, Consumer<Mention> origins) {
-        TracedObjects objects = new TracedObjects(graph);
+        TracedObjects objects = new TracedObjects(graph, start.member());
         List<Mention> found = new ArrayList<>();
         Optional<Mention> other;
         do {
@@ -206,7 +206,7 @@ public record PoolTracer(CallGraph graph, BeanMethods beans, Optional<String> se
             origins.add(next);
             List<Mention> values = sources.get().toList();
             values.forEach(pending::add);
-            objects.addOwnerOf(next, values);
+            objects.addStep(next, values);
             passedToSuper.forEach(pending::add);
         }
         return Optional.empty();

@@ -9,8 +9,10 @@ import dev.fencing.java.program.resolve.ProgramIndex.KnownField;
 import dev.fencing.java.syntax.scope.SourceText;
 import dev.fencing.java.syntax.tree.Expression;
 import dev.fencing.java.syntax.tree.Trees;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -35,19 +37,27 @@ final class TracedObjects {
     /** The classes whose constructors the trace has passed. */
     private final Set<String> constructed = new HashSet<>();
 
-    /** The code that runs on an object which is already noted: a called method, or what fills that object's field. */
-    private final Set<Member> entered = new HashSet<>();
-
     private boolean isOutdated;
 
-    TracedObjects(CallGraph graph) {
+    TracedObjects(CallGraph graph, Member start) {
         this.graph = graph;
+        addAnyObjectOf(start);
+    }
+
+    /** Notes the objects in one step of the trace, from an expression such as {@code orders.jdbc()} to its sources. */
+    void addStep(Mention use, List<Mention> sources) {
+        addOwnerOf(use);
+        for (Mention source : sources) {
+            if (!runsOnNotedObject(source, use)) {
+                addAnyObjectOf(source.member());
+            }
+        }
     }
 
     /** Notes the object in an expression such as {@code jdbc}, {@code jdbc()} or {@code orders.jdbc()}. */
-    void addOwnerOf(Mention use, List<Mention> sources) {
+    private void addOwnerOf(Mention use) {
         TypedBody body = graph.body(use.member());
-        boolean hasReceiver = hasReceiver(use.at());
+        boolean hasReceiver = use.at() instanceof Expression.Call || use.at() instanceof Expression.Select;
         if (hasReceiver && !Trees.isItself(body.receiver(use.at()))) {
             String type = body.type(body.receiver(use.at())).name();
             add(candidates, type);
@@ -55,57 +65,52 @@ final class TracedObjects {
                 add(heirs, type);
             }
         } else if (hasReceiver || body.field(use.at()).isPresent()) {
-            addThis(use);
-        }
-        if (use.at() instanceof Expression.Call call) {
-            entered.addAll(body.targets(call));
-        }
-        body.field(use.at()).ifPresent(field -> addWritersOf(field, sources));
-    }
-
-    /** Notes the code that fills a field. If other objects share the field, it may run on any object of its class. */
-    private void addWritersOf(KnownField field, List<Mention> sources) {
-        String owner = field.in().type().qualifiedName();
-        List<Member> writers = sources.stream()
-                .map(Mention::member)
-                .filter(each -> each.className().equals(owner))
-                .toList();
-        boolean isShared = field.isStatic() || writers.stream().anyMatch(each -> usesOnOtherObject(each, field));
-        if (!isShared) {
-            entered.addAll(writers);
-        } else if (!field.in().isAbstract()) {
-            add(candidates, owner);
+            classesOfThis(use.member()).stream()
+                    .filter(type -> mayInherit(type, use))
+                    .forEach(type -> add(heirs, type));
         }
     }
 
-    private boolean usesOnOtherObject(Member member, KnownField field) {
-        TypedBody body = graph.body(member);
-        return body.syntax().expressions().stream()
-                .filter(each -> hasReceiver(each) && !Trees.isItself(body.receiver(each)))
-                .flatMap(each -> body.field(each).stream())
-                .anyMatch(each -> each.qualifiedName().equals(field.qualifiedName()));
+    /** Whether the code of a source certainly runs on the object that the use belongs to. */
+    private boolean runsOnNotedObject(Mention source, Mention use) {
+        TypedBody body = graph.body(use.member());
+        Optional<KnownField> field = body.field(use.at());
+        if (field.isPresent()) {
+            return assignsOwn(source, field.get());
+        } else if (use.at() instanceof Expression.Call call
+                && body.targets(call).contains(source.member())) {
+            return true;
+        }
+        return graph.parameter(use) < 0 && source.member().equals(use.member());
     }
 
-    private static boolean hasReceiver(Expression value) {
-        return value instanceof Expression.Call || value instanceof Expression.Select;
+    /** Whether an object assigns a field of its own. What is added to a list in that field may come from anywhere. */
+    private boolean assignsOwn(Mention source, KnownField field) {
+        Member writer = source.member();
+        if (field.isStatic() || !writer.className().equals(field.in().type().qualifiedName())) {
+            return false;
+        }
+        return writer.field().equals(Optional.of(field.field()))
+                || (source.at() instanceof Expression.Assignment assignment
+                        && Trees.isItself(graph.body(writer).receiver(assignment.target())));
     }
 
-    /** Notes the object that runs the code, and those that enclose it. */
-    private void addThis(Mention use) {
-        for (Known each : graph.module().withEnclosing(use.member().in())) {
-            String type = each.type().qualifiedName();
-            if (mayInherit(type, use)) {
-                add(heirs, type);
-            }
-            boolean isNoted =
-                    entered.contains(use.member()) && type.equals(use.member().className());
-            if (!isNoted && !each.isAbstract()) {
-                add(candidates, type);
-            }
+    /** Notes that some code may run on any object of its class, and of the classes around it. */
+    private void addAnyObjectOf(Member member) {
+        if (!SourceText.hasModifier(member.in().file(), member.method().span(), "static")) {
+            classesOfThis(member).forEach(type -> add(candidates, type));
+        }
+    }
+
+    private List<String> classesOfThis(Member member) {
+        List<String> classes = new ArrayList<>();
+        for (Known each : graph.module().withEnclosing(member.in())) {
+            classes.add(each.type().qualifiedName());
             if (SourceText.hasModifier(each.file(), each.type().span(), "static")) {
                 break;
             }
         }
+        return classes;
     }
 
     /** Whether the trace has met an object that may be of this class itself, and not of one of its subclasses. */
