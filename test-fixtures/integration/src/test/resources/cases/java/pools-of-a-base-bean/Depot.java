@@ -22,6 +22,7 @@ class Pools {
 @Repository
 abstract class Dao {
     protected final JdbcTemplate jdbc;
+    protected JdbcTemplate inherited;
 
     Dao(JdbcTemplate jdbc) { this.jdbc = jdbc; }
 }
@@ -44,6 +45,7 @@ class DepotDao extends Dao {
     protected JdbcTemplate lateCopy;
     protected JdbcTemplate lent;
     protected JdbcTemplate given;
+    protected JdbcTemplate kept;
     protected final JdbcTemplate compared;
     protected final List<JdbcTemplate> spare = Registry.spare;
 
@@ -53,6 +55,8 @@ class DepotDao extends Dao {
         last = template;
         all.add(jdbc);
         compared = template;
+        inherited = template;
+        keep(template);
         spare.add(template);
         Registry.all.add(template);
         Registry.fallback = template;
@@ -63,13 +67,21 @@ class DepotDao extends Dao {
     void share() { shared = jdbc; }
     void lendTo(DepotDao other) { other.lent = jdbc; }
     void giveTo(DepotDao other) { given = jdbc; other.take(jdbc); }
+    private void keep(JdbcTemplate template) { kept = template; }
+    Session session() { return new Session(); }
     void take(JdbcTemplate template) { given = template; }
     boolean hasPoolOf(DepotDao other) { return compared == other.compared; }
     List<JdbcTemplate> registered() { return Registry.all; }
     JdbcTemplate first() { return jdbc; }
     JdbcTemplate second() { return second; }
     void byCopy() { copy.update("UPDATE parcel SET weight = 14"); }
+    void byInheritedHere() { inherited.update("UPDATE parcel SET weight = 31"); }
+    void byKeptHere() { kept.update("UPDATE parcel SET weight = 32"); }
     void byFirst() { first().update("UPDATE parcel SET weight = 11"); }
+
+    class Session {
+        JdbcTemplate template() { return copy; }
+    }
 
     @Repository
     static class NestedShop extends Dao {
@@ -106,6 +118,9 @@ class ShopDao extends DepotDao {
     void bySpare() { for (JdbcTemplate each : spare) each.update("UPDATE parcel SET weight = 25"); }
     void byOwnOrFallback(boolean own) { (own ? copy : Registry.fallback).update("UPDATE parcel SET weight = 26"); }
     void byCompared() { compared.update("UPDATE parcel SET weight = 27"); }
+    void byInherited() { inherited.update("UPDATE parcel SET weight = 28"); }
+    void byKept() { kept.update("UPDATE parcel SET weight = 29"); }
+    void byOwnOrSession(boolean own, DepotDao.Session session) { (own ? copy : session.template()).update("UPDATE parcel SET weight = 30"); }
     void byGetter() { first().update("UPDATE parcel SET weight = 12"); }
     void byGetterOrFirst(boolean own) { (own ? first() : depotDao.first()).update("UPDATE parcel SET weight = 13"); }
     void byOwnOrFirst(boolean own) { (own ? jdbc : depotDao.first()).update("UPDATE parcel SET weight = 3"); }
@@ -180,6 +195,12 @@ class Nightly {
         shop.byCompared();
 
         // expect: none
+        shop.byInherited();
+
+        // expect: none
+        shop.byKept();
+
+        // expect: none
         borrowsSecond.write();
 
         // expect: none
@@ -233,6 +254,15 @@ class Nightly {
 
         // expect: UnfencedWrite
         shop.byOwnOrFallback(false);
+
+        // expect: UnfencedWrite
+        shop.byOwnOrSession(false, depotDao.session());
+
+        // expect: UnfencedWrite
+        depotDao.byInheritedHere();
+
+        // expect: UnfencedWrite
+        depotDao.byKeptHere();
 
         // expect: UnfencedWrite
         shop.byLast();

@@ -48,7 +48,10 @@ final class TracedObjects {
     void addStep(Mention use, List<Mention> sources) {
         addOwnerOf(use);
         for (Mention source : sources) {
-            if (!runsOnNotedObject(source, use)) {
+            if (runsOnNotedObject(source, use)) {
+                // An inner object does not show which object encloses it.
+                classesOfThis(source.member()).stream().skip(1).forEach(type -> add(candidates, type));
+            } else {
                 addAnyObjectOf(source.member());
             }
         }
@@ -80,14 +83,32 @@ final class TracedObjects {
         } else if (use.at() instanceof Expression.Call call
                 && body.targets(call).contains(source.member())) {
             return true;
+        } else if (Trees.isItself(use.at()) || graph.parameter(use) >= 0) {
+            return passesToItself(source, use);
         }
-        return graph.parameter(use) < 0 && source.member().equals(use.member());
+        return source.member().equals(use.member());
+    }
+
+    /** Whether an object passes a value to a method of its own, as in {@code init(pool)}. */
+    private boolean passesToItself(Mention source, Mention use) {
+        TypedBody caller = graph.body(source.member());
+        Member callee = use.member();
+        boolean isSameObject = !isStatic(callee) && areRelated(source.member().className(), callee.className());
+        return isSameObject
+                && caller.syntax()
+                        .consumer(source.at())
+                        .filter(call -> Trees.isItself(caller.receiver(call)))
+                        .filter(call ->
+                                Trees.isItself(use.at()) || caller.targets(call).contains(callee))
+                        .isPresent();
     }
 
     /** Whether an object assigns a field of its own. What is added to a list in that field may come from anywhere. */
     private boolean assignsOwn(Mention source, KnownField field) {
         Member writer = source.member();
-        if (field.isStatic() || !writer.className().equals(field.in().type().qualifiedName())) {
+        if (field.isStatic()
+                || !graph.module()
+                        .isSubtype(writer.className(), field.in().type().qualifiedName())) {
             return false;
         }
         return writer.field().equals(Optional.of(field.field()))
@@ -97,9 +118,13 @@ final class TracedObjects {
 
     /** Notes that some code may run on any object of its class, and of the classes around it. */
     private void addAnyObjectOf(Member member) {
-        if (!SourceText.hasModifier(member.in().file(), member.method().span(), "static")) {
+        if (!isStatic(member)) {
             classesOfThis(member).forEach(type -> add(candidates, type));
         }
+    }
+
+    private static boolean isStatic(Member member) {
+        return SourceText.hasModifier(member.in().file(), member.method().span(), "static");
     }
 
     private List<String> classesOfThis(Member member) {
