@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The script compares with the last release, and a test compiles it.
+          # The script compares with an earlier commit, and a test compiles the last release.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
